@@ -24,21 +24,21 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
   }
 
   Answer ok(String route, String body) throws Exception {
-    Answer answer = post(route, body);
-    assertThat(answer.status()).as("%s %s", route, answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer;
+    Answer response = post(route, body);
+    assertThat(response.status()).as("%s %s", route, response.header("X-Spike-Message")).isEqualTo(200);
+    return response;
   }
 
-  <T> T ask(String route, String body, Codec<T> codec) throws Exception {
+  <T> T call(String route, String body, Codec<T> codec) throws Exception {
     return codec.decode(ok(route, body).body().getBytes(UTF_8));
   }
 
   AuditPage query(String body) throws Exception {
-    return ask("/v1/audit/query", body, AuditQueryCodecs.PAGE);
+    return call("/v1/audit/query", body, AuditQueryCodecs.PAGE);
   }
 
   SecretUsesAnswer uses(String body) throws Exception {
-    return ask("/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER);
+    return call("/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER);
   }
 
   /** Returns the position of the write. */

@@ -32,22 +32,22 @@ class AuditCompletenessIT {
     this.admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
   }
 
-  private static Map<String, List<AuditGap>> gapsOfAllQuestions(AuditCaller who, String path, String from)
+  private static Map<String, List<AuditGap>> gapsOfAllQueries(AuditCaller client, String path, String from)
       throws Exception {
-    return Map.of("query", who.query("{}").gaps(),
-        "count", who.query("{'groupBy':'all'}").gaps(),
-        "who-read", who.uses("{'path':'" + path + "'}").gaps(),
-        "blast-radius", who.uses("{'actor':'" + APP + "'}").gaps(),
-        "rotation-debt", who.uses("{}").gaps(),
-        "who-can", who.ask("/v1/audit/who-can", "{'path':'" + path + "'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps(),
-        "unused", who.ask("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).gaps(),
-        "diff", who.ask("/v1/audit/diff", "{'from':'" + from + "'}", ReportCodecs.DIFF_ANSWER).gaps(),
-        "simulate", who.ask("/v1/acl/simulate", "{'since':'2020-01-01T00:00:00Z'}", SimulateCodecs.ANSWER).gaps());
+    return Map.of("query", client.query("{}").gaps(),
+        "count", client.query("{'groupBy':'all'}").gaps(),
+        "who-read", client.uses("{'path':'" + path + "'}").gaps(),
+        "blast-radius", client.uses("{'actor':'" + APP + "'}").gaps(),
+        "rotation-debt", client.uses("{}").gaps(),
+        "who-can", client.call("/v1/audit/who-can", "{'path':'" + path + "'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps(),
+        "unused", client.call("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).gaps(),
+        "diff", client.call("/v1/audit/diff", "{'from':'" + from + "'}", ReportCodecs.DIFF_ANSWER).gaps(),
+        "simulate", client.call("/v1/acl/simulate", "{'since':'2020-01-01T00:00:00Z'}", SimulateCodecs.ANSWER).gaps());
   }
 
   private void assertReasons(String tenant, String from, String... reasons) throws Exception {
-    gapsOfAllQuestions(admin, "tenants/" + tenant + "/db", from)
-        .forEach((question, gaps) -> assertThat(gaps).as(question)
+    gapsOfAllQueries(admin, "tenants/" + tenant + "/db", from)
+        .forEach((query, gaps) -> assertThat(gaps).as(query)
             .filteredOn(gap -> gap.tenant().equals(tenant)).extracting(AuditGap::reason).containsExactly(reasons));
   }
 
@@ -67,10 +67,10 @@ class AuditCompletenessIT {
     assertThat(admin.post("/v1/audit/why", denied).header("X-Spike-Message")).contains("the search is incomplete");
     assertThat(admin.uses("{'path':'tenants/complete-open/db'}").gaps()).isEmpty();
     assertThat(
-        admin.ask("/v1/audit/who-can", "{'path':'tenants/complete-open/db'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps())
+        admin.call("/v1/audit/who-can", "{'path':'tenants/complete-open/db'}", AuditUseCodecs.WHO_CAN_ANSWER).gaps())
         .isEmpty();
     assertThat(admin.query("{'until':'2020-01-01T00:00:00Z'}").gaps()).isEmpty();
-    assertThat(gapsOfAllQuestions(new AuditCaller(cluster, AuditCaller.SCOPED + "complete-open/role/auditor"),
+    assertThat(gapsOfAllQueries(new AuditCaller(cluster, AuditCaller.SCOPED + "complete-open/role/auditor"),
         "tenants/complete-open/db", from).values()).allMatch(List::isEmpty);
     AuditCaller own = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-shut/role/auditor");
     for (String route : List.of("/v1/audit/query", "/v1/audit/uses", "/v1/audit/unused")) {
@@ -95,11 +95,11 @@ class AuditCompletenessIT {
     }
     admin.ok("/v1/tenants/grants", "{'name':'complete-acts','reason':'incident','seconds':60}");
     AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "complete-acts/role/auditor");
-    List<AuditRecord> acts = auditor.query("{'operation':'tenant'}").records();
-    assertThat(acts).allMatch(act -> act.tenant().equals("complete-acts")).extracting(AuditRecord::operation)
+    List<AuditRecord> actions = auditor.query("{'operation':'tenant'}").records();
+    assertThat(actions).allMatch(act -> act.tenant().equals("complete-acts")).extracting(AuditRecord::operation)
         .containsExactly("tenant break-glass", "tenant close", "tenant unseal", "tenant seal", "tenant resume",
             "tenant suspend", "tenant create");
-    auditor.ok("/v1/audit/prove", "{'sequence':" + acts.getLast().position().sequence() + "}");
+    auditor.ok("/v1/audit/prove", "{'sequence':" + actions.getLast().position().sequence() + "}");
   }
 
   @Test
@@ -139,7 +139,7 @@ class AuditCompletenessIT {
   }
 
   private List<String> unusedPolicies() throws Exception {
-    return admin.ask("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies().stream()
+    return admin.call("/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies().stream()
         .map(UnusedAnswer.Unused::name).toList();
   }
 
@@ -158,8 +158,8 @@ class AuditCompletenessIT {
       uses  | {'since':'2026-01-02T00:00:00Z','until':'2026-01-01T00:00:00Z'} | since must be before until
       """)
   void unsatisfiableFilterIsRejected(String route, String body, String message) throws Exception {
-    Answer answer = admin.post("/v1/audit/" + route, body);
-    assertThat(answer.status()).isEqualTo(400);
-    assertThat(answer.header("X-Spike-Message")).startsWith(message);
+    Answer response = admin.post("/v1/audit/" + route, body);
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.header("X-Spike-Message")).startsWith(message);
   }
 }

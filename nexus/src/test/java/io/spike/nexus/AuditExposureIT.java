@@ -37,17 +37,17 @@ class AuditExposureIT {
     return position;
   }
 
-  private List<SecretUse> debt(AuditCaller who, String body) throws Exception {
-    return who.uses(body).uses().stream().filter(use -> use.actor().equals(app)).toList();
+  private List<SecretUse> rotationDebt(AuditCaller client, String body) throws Exception {
+    return client.uses(body).uses().stream().filter(use -> use.actor().equals(app)).toList();
   }
 
-  private void assertOwed(long version, String... keys) throws Exception {
+  private void assertRotationDebt(long version, String... keys) throws Exception {
     Carried carried = new Carried(version, keys.length, List.of(keys), keys.length == 0);
-    assertThat(debt(admin, "{}")).extracting(SecretUse::carried).containsExactly(carried);
-    assertThat(radius()).isEqualTo(State.CURRENT);
+    assertThat(rotationDebt(admin, "{}")).extracting(SecretUse::carried).containsExactly(carried);
+    assertThat(blastRadiusState()).isEqualTo(State.CURRENT);
   }
 
-  private State radius() throws Exception {
+  private State blastRadiusState() throws Exception {
     return admin.uses("{'actor':'" + app + "'}").uses().getFirst().state();
   }
 
@@ -59,37 +59,37 @@ class AuditExposureIT {
   void patchKeepsRotationDebtAndHidesKeysFromAuditors() throws Exception {
     leak("patch");
     admin.ok("/v1/secrets/write", "{'path':'" + path + "','patch':true,'values':{'note':'b'}}");
-    assertOwed(2, "password");
+    assertRotationDebt(2, "password");
     AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "exposure/role/auditor");
-    assertThat(debt(auditor, "{}")).extracting(SecretUse::carried).containsExactly(new Carried(2, 1, List.of(), false));
+    assertThat(rotationDebt(auditor, "{}")).extracting(SecretUse::carried).containsExactly(new Carried(2, 1, List.of(), false));
     assertThat(auditor.ok("/v1/audit/uses", "{}").body()).doesNotContain("canary", "password");
 
     admin.put(path, "{'password':'canary-new','note':'a'}");
-    assertOwed(3, "note");
-    assertThat(debt(admin, "{'ignoreKeys':['note']}")).isEmpty();
+    assertRotationDebt(3, "note");
+    assertThat(rotationDebt(admin, "{'ignoreKeys':['note']}")).isEmpty();
     admin.put(path, ROTATED);
-    assertThat(debt(admin, "{}")).isEmpty();
+    assertThat(rotationDebt(admin, "{}")).isEmpty();
   }
 
   @Test
   void reintroducedValueNeedsRotationAgain() throws Exception {
     String leaked = leak("back");
     admin.put(path, ROTATED);
-    assertThat(debt(admin, "{}")).isEmpty();
+    assertThat(rotationDebt(admin, "{}")).isEmpty();
     admin.put(path, "{'renamed':'canary-leaked'}");
-    assertOwed(3, "renamed");
+    assertRotationDebt(3, "renamed");
 
     change("/v1/store/secrets?action=delete", 3);
-    assertThat(debt(admin, "{}")).isEmpty();
+    assertThat(rotationDebt(admin, "{}")).isEmpty();
     change("/v1/store/secrets?action=delete", 1);
-    assertThat(radius()).isEqualTo(State.GONE);
+    assertThat(blastRadiusState()).isEqualTo(State.GONE);
     change("/v1/store/secrets?action=undelete", 3);
-    assertOwed(3, "renamed");
+    assertRotationDebt(3, "renamed");
 
     admin.put(path, ROTATED);
-    assertThat(radius()).as("version 3 is still readable").isEqualTo(State.LIVE);
+    assertThat(blastRadiusState()).as("version 3 is still readable").isEqualTo(State.LIVE);
     admin.ok("/v1/tenants/restore", "{'path':'" + path + "','to':'" + leaked + "'}");
-    assertOwed(5, "note", "password");
+    assertRotationDebt(5, "note", "password");
   }
 
   @Test
@@ -98,9 +98,9 @@ class AuditExposureIT {
     for (int i = 0; i < 12; i++) {
       admin.put(path, ROTATED);
     }
-    assertThat(radius()).isEqualTo(State.GONE);
+    assertThat(blastRadiusState()).isEqualTo(State.GONE);
     admin.put(path, LEAKED);
-    assertOwed(14, "note", "password");
+    assertRotationDebt(14, "note", "password");
   }
 
   @Test
@@ -108,9 +108,9 @@ class AuditExposureIT {
     leak("destroyed");
     admin.put(path, ROTATED);
     change("/v1/secrets/destroy", 1);
-    assertOwed(2);
-    assertThat(debt(admin, "{'since':'2200-01-01T00:00:00Z'}")).isEmpty();
+    assertRotationDebt(2);
+    assertThat(rotationDebt(admin, "{'since':'2200-01-01T00:00:00Z'}")).isEmpty();
     change("/v1/secrets/destroy", 2);
-    assertThat(radius()).isEqualTo(State.GONE);
+    assertThat(blastRadiusState()).isEqualTo(State.GONE);
   }
 }

@@ -37,7 +37,7 @@ class AuditIndexRebuildIT {
 
   private static final String FOLDER = "trail/built-anew/";
   private static final int SECRETS = 20;
-  private static final int QUESTIONS = 300;
+  private static final int QUERIES = 300;
 
   @TempDir
   Path directory;
@@ -47,7 +47,7 @@ class AuditIndexRebuildIT {
     index.take(store.log().withParts(index.position() + 1, to));
   }
 
-  private static AuditPage ask(AuditTrail trail, TestCluster cluster) throws Exception {
+  private static AuditPage query(AuditTrail trail, TestCluster cluster) throws Exception {
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     Permissions permissions = new Permissions(authorizer,
         new Access(Principal.of(cluster.roles, SpiffeId.parse(TestCluster.SUPERUSER)),
@@ -71,30 +71,30 @@ class AuditIndexRebuildIT {
     try (AuditIndex index = store.auditIndex(directory)) {
       AuditTrail trail = new AuditTrail(store, index, reader, List::of);
       for (int i = 0; i < 2; i++) {
-        assertThatThrownBy(() -> ask(trail, cluster)).isInstanceOfSatisfying(Failure.class,
+        assertThatThrownBy(() -> query(trail, cluster)).isInstanceOfSatisfying(Failure.class,
             e -> assertThat(e.reason()).isEqualTo(Reason.LAGGING))
             .hasMessageMatching("the audit index is being built: [1-9][0-9]* entries remaining; retry later");
         feed(index, store, store.state().sequence() - SECRETS / 2);
       }
 
-      AtomicBoolean ended = new AtomicBoolean();
-      Thread building = Thread.ofPlatform().start(() -> {
-        while (!ended.get()) {
+      AtomicBoolean stopped = new AtomicBoolean();
+      Thread rebuilder = Thread.ofPlatform().start(() -> {
+        while (!stopped.get()) {
           feed(index, store, store.state().sequence());
           index.rebuild(store.state());
         }
         feed(index, store, store.state().sequence());
       });
-      for (int i = 0; i < QUESTIONS; i++) {
+      for (int i = 0; i < QUERIES; i++) {
         try {
-          assertThat(ask(trail, cluster).records()).hasSize(SECRETS);
+          assertThat(query(trail, cluster).records()).hasSize(SECRETS);
         } catch (Failure e) {
           assertThat(e.reason()).isEqualTo(Reason.LAGGING);
         }
       }
-      ended.set(true);
-      building.join();
-      assertThat(ask(trail, cluster).records()).hasSize(SECRETS);
+      stopped.set(true);
+      rebuilder.join();
+      assertThat(query(trail, cluster).records()).hasSize(SECRETS);
     }
   }
 }

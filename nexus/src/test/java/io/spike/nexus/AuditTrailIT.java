@@ -35,9 +35,9 @@ class AuditTrailIT {
   }
 
   private static AuditPage page(RawHttps client, String body) throws Exception {
-    Answer answer = client.post(QUERY, body);
-    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
-    return AuditQueryCodecs.PAGE.decode(answer.body().getBytes(UTF_8));
+    Answer response = client.post(QUERY, body);
+    assertThat(response.status()).as(response.body()).isEqualTo(200);
+    return AuditQueryCodecs.PAGE.decode(response.body().getBytes(UTF_8));
   }
 
   private void put(String path) throws Exception {
@@ -116,22 +116,22 @@ class AuditTrailIT {
         .containsExactly("policy delete", "policy put");
   }
 
-  private static <T> T ask(RawHttps client, String route, String body, Codec<T> codec) throws Exception {
-    Answer answer = client.post(route, body);
-    assertThat(answer.status()).as(answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
-    return codec.decode(answer.body().getBytes(UTF_8));
+  private static <T> T call(RawHttps client, String route, String body, Codec<T> codec) throws Exception {
+    Answer response = client.post(route, body);
+    assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
+    return codec.decode(response.body().getBytes(UTF_8));
   }
 
   private List<SecretUse> uses(String body) throws Exception {
-    return ask(node, "/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER).uses();
+    return call(node, "/v1/audit/uses", body, AuditUseCodecs.USES_ANSWER).uses();
   }
 
   @Test
   void strictModeLogsReadBeforeResponding() throws Exception {
     put("tenants/trail-strict/x");
-    assertThat(ask(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\"}", AuditUseCodecs.RECORDING).mode())
+    assertThat(call(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\"}", AuditUseCodecs.RECORDING).mode())
         .isEqualTo("folded");
-    assertThat(ask(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\",\"mode\":\"strict\"}",
+    assertThat(call(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\",\"mode\":\"strict\"}",
         AuditUseCodecs.RECORDING).mode()).isEqualTo("strict");
     assertThat(node.post(SECRETS + "?action=get", "{\"path\":\"tenants/trail-strict/x\"}").status()).isEqualTo(200);
     AuditPage reads = page(node, "{\"path\":\"tenants/trail-strict/x\",\"operation\":\"secret get\"}");
@@ -172,21 +172,21 @@ class AuditTrailIT {
     assertThat(uses("{\"path\":\"trail/leak\",\"until\":\"2020-01-01T00:00:00Z\"}")).isEmpty();
     assertThat(page(node, "{\"actor\":\"" + app + "\",\"outcome\":\"failed\"}").records()).hasSize(1);
 
-    WhoCanAnswer able = ask(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", AuditUseCodecs.WHO_CAN_ANSWER);
-    assertThat(able.identities()).extracting(WhoCanAnswer.Able::actor).contains(app, TestCluster.SUPERUSER);
-    assertThat(able.patterns()).extracting(WhoCanAnswer.Admitting::policy).contains("trail-leak version 1");
-    UnusedAnswer unused = ask(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER);
+    WhoCanAnswer whoCan = call(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", AuditUseCodecs.WHO_CAN_ANSWER);
+    assertThat(whoCan.identities()).extracting(WhoCanAnswer.Able::actor).contains(app, TestCluster.SUPERUSER);
+    assertThat(whoCan.patterns()).extracting(WhoCanAnswer.Admitting::policy).contains("trail-leak version 1");
+    UnusedAnswer unused = call(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER);
     assertThat(unused.secrets()).extracting(UnusedAnswer.Unused::name).contains("trail/unread")
         .doesNotContain("trail/leak");
     assertThat(unused.policies()).extracting(UnusedAnswer.Unused::name).doesNotContain("trail-leak");
     assertThat(node.post("/v1/secrets/details", "{\"path\":\"trail/leak\"}").body()).contains("\"readTime\":\"20");
 
-    assertThat(debt(app)).isEmpty();
+    assertThat(rotationDebt(app)).isEmpty();
     assertThat(node.post("/v1/acl/policy?action=delete", "{\"id\":\"trail-leak\"}").status()).isEqualTo(200);
-    assertThat(debt(app)).containsExactly("trail/leak");
+    assertThat(rotationDebt(app)).containsExactly("trail/leak");
     put("trail/leak");
-    assertThat(debt(app)).isEmpty();
-    assertThat(ask(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", AuditUseCodecs.WHO_CAN_ANSWER).identities())
+    assertThat(rotationDebt(app)).isEmpty();
+    assertThat(call(node, "/v1/audit/who-can", "{\"path\":\"trail/leak\"}", AuditUseCodecs.WHO_CAN_ANSWER).identities())
         .extracting(WhoCanAnswer.Able::actor).doesNotContain(app);
   }
 
@@ -206,8 +206,8 @@ class AuditTrailIT {
 
     AuditRecord own = page(node, "{\"tenant\":\"trail-same\",\"operation\":\"policy put\"}").records().getFirst();
     assertThat(uses("{\"actor\":\"" + app + "\"}")).extracting(SecretUse::grant).containsExactly(own.position());
-    WhoCanAnswer able = ask(node, "/v1/audit/who-can", "{\"path\":\"" + secret + "\"}", AuditUseCodecs.WHO_CAN_ANSWER);
-    assertThat(able.identities()).filteredOn(each -> each.actor().equals(app)).extracting(WhoCanAnswer.Able::grant)
+    WhoCanAnswer whoCan = call(node, "/v1/audit/who-can", "{\"path\":\"" + secret + "\"}", AuditUseCodecs.WHO_CAN_ANSWER);
+    assertThat(whoCan.identities()).filteredOn(each -> each.actor().equals(app)).extracting(WhoCanAnswer.Able::grant)
         .containsExactly(own.position());
   }
 
@@ -230,7 +230,7 @@ class AuditTrailIT {
     assertThat(page(node, "{\"actor\":\"" + app + "\"}").records()).extracting(AuditRecord::path, AuditRecord::policy)
         .containsExactlyInAnyOrder(tuple("trail/listed/", "policy trail-lists version 1"),
             tuple("tenants/trail-listed/", "policy trail-own version 1"), tuple("trail/nothing/", "any identity"));
-    assertThat(ask(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
+    assertThat(call(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
         .extracting(UnusedAnswer.Unused::name).doesNotContain("trail-lists", "trail-listed/trail-own");
   }
 
@@ -249,7 +249,7 @@ class AuditTrailIT {
     assertThat(cluster.client(0, app + "/trail-all").post("/v1/secrets/names", "{}").body()).contains("tenants/");
     TestCluster.await("the access records are in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
 
-    assertThat(ask(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
+    assertThat(call(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
         .extracting(UnusedAnswer.Unused::name).contains("trail-idle/trail-readers")
         .doesNotContain("trail-below/trail-readers", "trail-all/trail-readers");
   }
@@ -268,7 +268,7 @@ class AuditTrailIT {
     assertThat(node.post("/v1/audit/who-can", "{\"path\":\"trail/replayed\"}", asOf).status()).isEqualTo(200);
   }
 
-  private List<String> debt(String actor) throws Exception {
+  private List<String> rotationDebt(String actor) throws Exception {
     return uses("{}").stream().filter(use -> use.actor().equals(actor)).map(SecretUse::path).toList();
   }
 }

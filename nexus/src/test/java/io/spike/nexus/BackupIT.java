@@ -52,27 +52,27 @@ class BackupIT {
     TestCluster.await("a backup is possible", () -> old.node(0).store().backups().possible());
     Answer saved = old.client(old.follower(), TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
     assertThat(saved.status()).isEqualTo(200);
-    List<byte[]> parts = new ArrayList<>();
-    Backup backup = BackupFile.read(new ByteArrayInputStream(saved.bytes()), (_, part) -> parts.add(part));
+    List<byte[]> chunks = new ArrayList<>();
+    Backup backup = BackupFile.read(new ByteArrayInputStream(saved.bytes()), (_, chunk) -> chunks.add(chunk));
     assertThat(backup.signed()).isTrue();
     write(old, "backup/db", "behind the backup");
     List<byte[]> shards = shards(old);
-    Answer full = old.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, parts.getFirst());
+    Answer full = old.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.getFirst());
     assertThat(full.status()).isEqualTo(409);
     assertThat(full.header("X-Spike-Message")).contains("the cluster is not empty");
 
     try (TestCluster fresh = TestCluster.uninitialized(data, 2, Map.of("SPIKE_NEXUS_SHAMIR_THRESHOLD", "3"))) {
       fresh.leader();
-      assertThat(fresh.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_RESTORE, parts.getFirst()).status())
+      assertThat(fresh.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_RESTORE, chunks.getFirst()).status())
           .isEqualTo(401);
       assertThat(fresh.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, new byte[]{1}).status()).isEqualTo(400);
-      for (int i = 0; i < parts.size(); i++) {
-        Answer taken = fresh.client(i % 2, RESTORER).octets(Routes.BACKUP_RESTORE, parts.get(i));
-        assertThat(taken.status()).as(taken.header("X-Spike-Message")).isEqualTo(200);
+      for (int i = 0; i < chunks.size(); i++) {
+        Answer response = fresh.client(i % 2, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.get(i));
+        assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
       }
       // The old cluster's threshold is two of three.
-      assertThat(give(fresh, 1, shards.get(0)).body()).contains("\"remaining\":1");
-      assertThat(give(fresh, 3, shards.get(2)).body()).contains("\"restored\":true");
+      assertThat(submitShard(fresh, 1, shards.get(0)).body()).contains("\"remaining\":1");
+      assertThat(submitShard(fresh, 3, shards.get(2)).body()).contains("\"restored\":true");
       fresh.awaitServing();
 
       Answer read = fresh.client(1, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/db\"}");
@@ -140,9 +140,9 @@ class BackupIT {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().possible());
       Files.delete(data.resolve("nexus-1/backup"));
-      Answer answer = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
-      assertThat(answer.status()).isEqualTo(503);
-      assertThat(answer.header("X-Spike-Message"))
+      Answer response = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.header("X-Spike-Message"))
           .isEqualTo("cannot write the backup to this node's disk; check the disk, or use another node");
     }
   }
@@ -162,17 +162,17 @@ class BackupIT {
       SurvivingLog log = SurvivorBackup.write(survivor, file);
       assertThat(log.term()).isPositive();
       assertThat(log.index()).isGreaterThanOrEqualTo(log.found());
-      List<byte[]> parts = new ArrayList<>();
-      Backup backup = BackupFile.read(new ByteArrayInputStream(file.toByteArray()), (_, part) -> parts.add(part));
+      List<byte[]> chunks = new ArrayList<>();
+      Backup backup = BackupFile.read(new ByteArrayInputStream(file.toByteArray()), (_, chunk) -> chunks.add(chunk));
       assertThat(backup.signed()).isFalse();
       assertThat(backup.position().sequence()).isGreaterThanOrEqualTo(end);
       try (TestCluster fresh = TestCluster.uninitialized(data.resolve("fresh"), 1)) {
         fresh.leader();
-        for (byte[] part : parts) {
-          assertThat(fresh.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, part).status()).isEqualTo(200);
+        for (byte[] chunk : chunks) {
+          assertThat(fresh.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, chunk).status()).isEqualTo(200);
         }
-        give(fresh, 1, shards.get(0));
-        give(fresh, 2, shards.get(1));
+        submitShard(fresh, 1, shards.get(0));
+        submitShard(fresh, 2, shards.get(1));
         fresh.awaitServing();
         assertThat(
             fresh.client(0, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/last\"}").body())
@@ -188,10 +188,10 @@ class BackupIT {
   void partialBackupIsDeletedBeforeDiskSpaceCheck() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.stop(0);
-      Path left = Files.writeString(data.resolve("nexus-1/backup/left.backup"), "half of it");
+      Path leftover = Files.writeString(data.resolve("nexus-1/backup/left.backup"), "half of it");
       cluster.needs(1L << 60);
       assertThatThrownBy(() -> cluster.startAgain(0)).hasStackTraceContaining("NO_SPACE");
-      assertThat(left).doesNotExist();
+      assertThat(leftover).doesNotExist();
     }
   }
 
@@ -219,7 +219,7 @@ class BackupIT {
         .values());
   }
 
-  private static Answer give(TestCluster cluster, int index, byte[] shard) throws Exception {
+  private static Answer submitShard(TestCluster cluster, int index, byte[] shard) throws Exception {
     try (RestoreRequest request = new RestoreRequest(index, shard.clone())) {
       return cluster.client(0, RESTORER).post(Routes.OPERATOR_RESTORE,
           new String(OperatorCodecs.RESTORE_REQUEST.encode(request), UTF_8));

@@ -87,7 +87,7 @@ class CipherRotationIT {
         + "\",\"ciphertext\":\"" + base64.encodeToString(Arrays.copyOfRange(blob, 13, blob.length)) + "\"}";
   }
 
-  private static void openEverywhere(List<byte[]> blobs) throws IOException {
+  private static void assertDecryptOnAllNodes(List<byte[]> blobs) throws IOException {
     for (int node = 0; node < 3; node++) {
       for (byte[] blob : blobs) {
         byte[] plain = blob.length > LARGE.length ? LARGE : SMALL;
@@ -102,11 +102,11 @@ class CipherRotationIT {
     return List.of(pilot(node).octets(ENCRYPT, SMALL).bytes(), pilot(node).octets(ENCRYPT, LARGE).bytes());
   }
 
-  private static byte[] ofGoDeployment() throws IOException {
-    byte[] theirs = Crypto.random(32);
+  private static byte[] importGoKeyAndEncrypt() throws IOException {
+    byte[] goKey = Crypto.random(32);
     assertThat(pilot(0).post("/v1/keys/cipher/import",
-        "{\"key\":\"" + Base64.getEncoder().encodeToString(theirs) + "\"}").body()).isEqualTo("{\"imported\":true}");
-    try (SecretBytes key = SecretBytes.take(theirs)) {
+        "{\"key\":\"" + Base64.getEncoder().encodeToString(goKey) + "\"}").body()).isEqualTo("{\"imported\":true}");
+    try (SecretBytes key = SecretBytes.take(goKey)) {
       byte[] encrypted = Crypto.encrypt(key, new byte[0], SMALL);
       byte[] blob = new byte[1 + encrypted.length];
       blob[0] = '1';
@@ -119,13 +119,13 @@ class CipherRotationIT {
   void allEpochsDecryptAfterRootRotationAndRestart() throws Exception {
     int before = cipherEpoch(cluster.leader());
     List<byte[]> blobs = new ArrayList<>(encrypt(0));
-    blobs.add(ofGoDeployment());
+    blobs.add(importGoKeyAndEncrypt());
     int follower = cluster.follower();
     Answer rotated = rotate(follower, "", "X-Spike-Request-Id: once");
     assertThat(rotated.body()).isEqualTo("{\"epoch\":" + (before + 1) + "}");
     assertThat(cipherEpoch(follower)).isEqualTo(before + 1);
     blobs.addAll(encrypt(1));
-    openEverywhere(blobs);
+    assertDecryptOnAllNodes(blobs);
     assertThat(rotate(cluster.leader(), "", "X-Spike-Request-Id: once").body()).as("a retry of the same request")
         .isEqualTo(rotated.body());
 
@@ -143,7 +143,7 @@ class CipherRotationIT {
       cluster.awaitServing();
     }
     blobs.addAll(encrypt(2));
-    openEverywhere(blobs);
+    assertDecryptOnAllNodes(blobs);
     assertThat(pilot(0).post("/v1/audit/log", "{\"kind\":\"CipherKeyRotated\"}").body())
         .contains("\"facts\":\"tenant 0, cipher epoch " + (before + 1) + "\"", TestCluster.SUPERUSER);
   }
@@ -152,29 +152,29 @@ class CipherRotationIT {
   @Test
   void laggingNodeWaitsForNewCipherKey() throws Exception {
     int leader = cluster.leader();
-    int late = cluster.follower();
+    int lagging = cluster.follower();
     List<Future<Answer>> waiting = new ArrayList<>();
     List<byte[]> old = encrypt(leader);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      cluster.node(late).store().log().standingStill(() -> {
+      cluster.node(lagging).store().log().standingStill(() -> {
         try {
           assertThat(rotate(leader, "").status()).isEqualTo(200);
           for (byte[] blob : encrypt(leader)) {
-            waiting.add(threads.submit(() -> pilot(late).octets(DECRYPT, blob, LOCAL)));
-            waiting.add(threads.submit(() -> pilot(late).post(DECRYPT, json(blob), LOCAL)));
+            waiting.add(threads.submit(() -> pilot(lagging).octets(DECRYPT, blob, LOCAL)));
+            waiting.add(threads.submit(() -> pilot(lagging).post(DECRYPT, json(blob), LOCAL)));
           }
           // These are sent later, so the requests above would have failed by the time these complete.
           for (byte[] blob : old) {
-            assertThat(pilot(late).octets(DECRYPT, blob, LOCAL).status()).isEqualTo(200);
-            assertThat(pilot(late).post(DECRYPT, json(blob), LOCAL).status()).isEqualTo(200);
+            assertThat(pilot(lagging).octets(DECRYPT, blob, LOCAL).status()).isEqualTo(200);
+            assertThat(pilot(lagging).post(DECRYPT, json(blob), LOCAL).status()).isEqualTo(200);
           }
           return assertThat(waiting).noneMatch(Future::isDone);
         } catch (IOException e) {
           throw new AssertionError(e);
         }
       });
-      for (Future<Answer> answer : waiting) {
-        assertThat(answer.get().status()).as(answer.get().toString()).isEqualTo(200);
+      for (Future<Answer> response : waiting) {
+        assertThat(response.get().status()).as(response.get().toString()).isEqualTo(200);
       }
     }
   }
@@ -184,9 +184,9 @@ class CipherRotationIT {
     assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"cipher\"}").status()).isEqualTo(401);
     assertThat(rotate(0, "nobody").status()).isEqualTo(404);
     assertThat(rotate(0, "No").status()).isEqualTo(400);
-    Answer drops = pilot(0).post(ROTATE, "{\"key\":\"cipher\",\"dropOldRecovery\":true}");
-    assertThat(drops.status()).isEqualTo(400);
-    assertThat(drops.header("X-Spike-Message")).isEqualTo("dropOldRecovery applies only to root key rotation");
+    Answer withDropFlag = pilot(0).post(ROTATE, "{\"key\":\"cipher\",\"dropOldRecovery\":true}");
+    assertThat(withDropFlag.status()).isEqualTo(400);
+    assertThat(withDropFlag.header("X-Spike-Message")).isEqualTo("dropOldRecovery applies only to root key rotation");
   }
 
   @Test
@@ -198,7 +198,7 @@ class CipherRotationIT {
     assertThat(cipherEpoch(0)).isEqualTo(before);
     encryptRotatingEvery(1, spool);
     assertThat(cipherEpoch(0)).isEqualTo(before + 1);
-    openEverywhere(blobs);
+    assertDecryptOnAllNodes(blobs);
   }
 
   private static void encryptRotatingEvery(long encryptions, Path spool) throws Exception {

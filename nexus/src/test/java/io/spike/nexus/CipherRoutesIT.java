@@ -40,16 +40,16 @@ class CipherRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private static void assertAnswer(Answer answer, int status, String body) {
-    assertThat(answer.body()).isEqualTo(body);
-    assertThat(answer.status()).isEqualTo(status);
+  private static void assertResponse(Answer response, int status, String body) {
+    assertThat(response.body()).isEqualTo(body);
+    assertThat(response.status()).isEqualTo(status);
   }
 
   private static String base64(byte[] bytes) {
     return Base64.getEncoder().encodeToString(bytes);
   }
 
-  private static String decrypt(int version, byte[] blob) {
+  private static String decryptRequest(int version, byte[] blob) {
     return "{\"version\":" + version + ",\"nonce\":\"" + base64(Arrays.copyOfRange(blob, 1, 13))
         + "\",\"ciphertext\":\"" + base64(Arrays.copyOfRange(blob, 13, blob.length)) + "\"}";
   }
@@ -64,16 +64,16 @@ class CipherRoutesIT {
     assertThat(stream.status()).isEqualTo(200);
     assertThat(stream.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(stream.bytes()).hasSize(1 + 12 + 5 + 16).startsWith(1);
-    byte[] ofJson = HexFormat.of().parseHex("01" + hex(encrypted.group(1)) + hex(encrypted.group(2)));
+    byte[] jsonBlob = HexFormat.of().parseHex("01" + hex(encrypted.group(1)) + hex(encrypted.group(2)));
     for (int i = 0; i < 3; i++) {
       RawHttps each = cluster.client(i, LITE);
-      for (byte[] blob : new byte[][]{ofJson, stream.bytes()}) {
-        assertAnswer(each.post(DECRYPT, decrypt(1, blob)), 200, "{\"plaintext\":\"c3Bpa2U=\"}");
-        assertAnswer(each.post(DECRYPT, decrypt(49, blob)), 200, "{\"plaintext\":\"c3Bpa2U=\"}");
-        assertAnswer(each.octets(DECRYPT, blob), 200, "spike");
-        byte[] asOf08 = blob.clone();
-        asOf08[0] = '1';
-        assertAnswer(each.octets(DECRYPT, asOf08), 200, "spike");
+      for (byte[] blob : new byte[][]{jsonBlob, stream.bytes()}) {
+        assertResponse(each.post(DECRYPT, decryptRequest(1, blob)), 200, "{\"plaintext\":\"c3Bpa2U=\"}");
+        assertResponse(each.post(DECRYPT, decryptRequest(49, blob)), 200, "{\"plaintext\":\"c3Bpa2U=\"}");
+        assertResponse(each.octets(DECRYPT, blob), 200, "spike");
+        byte[] legacyBlob = blob.clone();
+        legacyBlob[0] = '1';
+        assertResponse(each.octets(DECRYPT, legacyBlob), 200, "spike");
       }
     }
   }
@@ -86,8 +86,8 @@ class CipherRoutesIT {
   void emptyPlaintextRoundTripsAsInGo() throws Exception {
     byte[] blob = pilot.octets(ENCRYPT, new byte[0]).bytes();
     assertThat(blob).hasSize(29);
-    assertAnswer(pilot.octets(DECRYPT, blob), 200, "");
-    assertAnswer(pilot.post(DECRYPT, decrypt(1, blob)), 200, "{\"plaintext\":null}");
+    assertResponse(pilot.octets(DECRYPT, blob), 200, "");
+    assertResponse(pilot.post(DECRYPT, decryptRequest(1, blob)), 200, "{\"plaintext\":null}");
     assertThat(pilot.post(ENCRYPT, "{}").body()).matches(ENCRYPTED);
   }
 
@@ -99,7 +99,7 @@ class CipherRoutesIT {
       random.nextBytes(plain);
       byte[] blob = pilot.octets(ENCRYPT, plain).bytes();
       assertThat(pilot.octets(DECRYPT, blob).bytes()).as("%s bytes", length).isEqualTo(plain);
-      assertAnswer(pilot.post(DECRYPT, decrypt(1, blob)), 200, "{\"plaintext\":\"" + base64(plain) + "\"}");
+      assertResponse(pilot.post(DECRYPT, decryptRequest(1, blob)), 200, "{\"plaintext\":\"" + base64(plain) + "\"}");
     }
   }
 
@@ -107,19 +107,19 @@ class CipherRoutesIT {
   void oversizedInputIsRejectedInBothModes() throws Exception {
     String failed = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"api_bad_request\"}";
     Answer stream = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
-    assertAnswer(stream, 400, failed);
+    assertResponse(stream, 400, failed);
     assertThat(stream.header("X-Spike-Message")).isEqualTo("plaintext must be at most 65536 bytes");
     Answer json = pilot.post(ENCRYPT, "{\"plaintext\":\"" + base64(new byte[LIMIT + 1]) + "\"}");
-    assertAnswer(json, 400, failed);
+    assertResponse(json, 400, failed);
     assertThat(json.header("X-Spike-Message")).isEqualTo("plaintext must be at most 65536 bytes, not 65537");
     byte[] blob = new byte[13 + LIMIT + 17];
     blob[0] = 1;
-    for (Answer answer : new Answer[]{pilot.octets(DECRYPT, blob), pilot.post(DECRYPT, decrypt(1, blob))}) {
-      assertAnswer(answer, 400, "{\"plaintext\":null,\"err\":\"api_bad_request\"}");
-      assertThat(answer.header("X-Spike-Message"))
+    for (Answer response : new Answer[]{pilot.octets(DECRYPT, blob), pilot.post(DECRYPT, decryptRequest(1, blob))}) {
+      assertResponse(response, 400, "{\"plaintext\":null,\"err\":\"api_bad_request\"}");
+      assertThat(response.header("X-Spike-Message"))
           .startsWith("ciphertext must be at most 65552 bytes, including its tag");
     }
-    assertAnswer(pilot.octets(ENCRYPT, new byte[3 << 20]), 400, failed);
+    assertResponse(pilot.octets(ENCRYPT, new byte[3 << 20]), 400, failed);
   }
 
   /** The bodies are SPIKE's own, each followed by a newline. */
@@ -128,12 +128,12 @@ class CipherRoutesIT {
       "01,crypto_failed_to_read_nonce", "0100010203040506070809,crypto_failed_to_read_nonce",
       "01000102030405060708090a0b,decryption failed", "01000102030405060708090a0baabb,decryption failed",
       "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c,decryption failed"})
-  void malformedBlobIsRejectedWithTextBody(String hex, String word) throws Exception {
-    Answer answer = pilot.octets(DECRYPT, HexFormat.of().parseHex(hex));
-    assertAnswer(answer, 400, word + "\n");
-    assertThat(answer.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
-    assertThat(answer.header("X-Content-Type-Options")).isEqualTo("nosniff");
-    assertThat(answer.header("X-Spike-Message")).isNotEmpty();
+  void malformedBlobIsRejectedWithTextBody(String hex, String expectedBody) throws Exception {
+    Answer response = pilot.octets(DECRYPT, HexFormat.of().parseHex(hex));
+    assertResponse(response, 400, expectedBody + "\n");
+    assertThat(response.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
+    assertThat(response.header("X-Content-Type-Options")).isEqualTo("nosniff");
+    assertThat(response.header("X-Spike-Message")).isNotEmpty();
   }
 
   @ParameterizedTest
@@ -147,7 +147,7 @@ class CipherRoutesIT {
       "{\"version\":256,\"nonce\":\"AAECAwQFBgcICQoL\"};400;api_bad_request", "'';400;api_bad_request",
       "{\"version\":1,\"nonce\":\"AAEC\\n\"};400;api_bad_request"})
   void malformedDecryptRequestIsRejectedWithJsonBody(String body, int status, String code) throws Exception {
-    assertAnswer(pilot.post(DECRYPT, body), status, "{\"plaintext\":null,\"err\":\"" + code + "\"}");
+    assertResponse(pilot.post(DECRYPT, body), status, "{\"plaintext\":null,\"err\":\"" + code + "\"}");
   }
 
   @Test
@@ -166,15 +166,15 @@ class CipherRoutesIT {
 
   @Test
   void unauthorizedDecryptIsDeniedBeforeParsingBody(TestCluster cluster) throws Exception {
-    RawHttps stranger = cluster.client(cluster.follower(), TestCluster.STRANGER);
-    String noEncrypt = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"access_unauthorized\"}";
-    String noDecrypt = "{\"plaintext\":null,\"err\":\"access_unauthorized\"}";
-    assertAnswer(stranger.post(ENCRYPT, "{\"plaintext\":\"AA==\"}"), 401, noEncrypt);
-    assertAnswer(stranger.octets(ENCRYPT, new byte[]{1}), 401, noEncrypt);
-    assertThat(stranger.post(ENCRYPT, "{").status()).as("encrypt parses first").isEqualTo(400);
-    assertAnswer(stranger.post(DECRYPT, "{"), 401, noDecrypt);
-    assertAnswer(stranger.octets(DECRYPT, new byte[0]), 401, noDecrypt);
-    assertAnswer(cluster.client(cluster.follower(), LITE).post("/v1/store/secrets?action=list", "{}"), 401,
+    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.STRANGER);
+    String encryptDenied = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"access_unauthorized\"}";
+    String decryptDenied = "{\"plaintext\":null,\"err\":\"access_unauthorized\"}";
+    assertResponse(outsider.post(ENCRYPT, "{\"plaintext\":\"AA==\"}"), 401, encryptDenied);
+    assertResponse(outsider.octets(ENCRYPT, new byte[]{1}), 401, encryptDenied);
+    assertThat(outsider.post(ENCRYPT, "{").status()).as("encrypt parses first").isEqualTo(400);
+    assertResponse(outsider.post(DECRYPT, "{"), 401, decryptDenied);
+    assertResponse(outsider.octets(DECRYPT, new byte[0]), 401, decryptDenied);
+    assertResponse(cluster.client(cluster.follower(), LITE).post("/v1/store/secrets?action=list", "{}"), 401,
         "{\"keys\":null,\"err\":\"access_unauthorized\"}");
     assertThat(pilot.post("/v1/audit/log", "{\"kind\":\"AccessDenied\"}").body())
         .contains("\"operation\":\"cipher encrypt\"", "\"operation\":\"cipher decrypt\"");
@@ -184,8 +184,8 @@ class CipherRoutesIT {
   void executePolicyAppliesOnAllNodesUntilDeleted(TestCluster cluster) throws Exception {
     allow("cipher-app", "^spiffe://spike\\\\.ist/workload/cipher-app$");
     byte[] blob = cluster.client(0, APP).octets(ENCRYPT, "x".getBytes(UTF_8)).bytes();
-    assertAnswer(cluster.client(1, APP).octets(DECRYPT, blob), 200, "x");
-    assertAnswer(pilot.octets(DECRYPT, blob), 200, "x");
+    assertResponse(cluster.client(1, APP).octets(DECRYPT, blob), 200, "x");
+    assertResponse(pilot.octets(DECRYPT, blob), 200, "x");
     assertThat(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"cipher-app\"}").status()).isEqualTo(200);
     for (int i = 0; i < 3; i++) {
       assertThat(cluster.client(i, APP).octets(DECRYPT, blob).status()).isEqualTo(401);
@@ -193,7 +193,7 @@ class CipherRoutesIT {
   }
 
   private void allow(String name, String id) throws Exception {
-    assertAnswer(pilot.post("/v1/acl/policy", "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"" + id
+    assertResponse(pilot.post("/v1/acl/policy", "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"" + id
         + "\",\"pathPattern\":\"^spike/system/cipher/exec$\",\"permissions\":[\"execute\"]}"), 200, "{}");
   }
 
@@ -203,13 +203,13 @@ class CipherRoutesIT {
     RawHttps pepsi = cluster.client(cluster.follower(), PEPSI);
     RawHttps coke = cluster.client(cluster.follower(), COKE);
     byte[] blob = pepsi.octets(ENCRYPT, "secret of pepsi".getBytes(UTF_8)).bytes();
-    assertAnswer(pepsi.octets(DECRYPT, blob), 200, "secret of pepsi");
-    assertAnswer(coke.octets(DECRYPT, blob), 400, "decryption failed\n");
-    assertAnswer(pilot.octets(DECRYPT, blob), 400, "decryption failed\n");
-    assertAnswer(pilot.post(DECRYPT, decrypt(1, blob)), 500, "{\"plaintext\":null,\"err\":\"api_internal_error\"}");
-    assertAnswer(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/nobody/app").octets(DECRYPT, blob), 400,
+    assertResponse(pepsi.octets(DECRYPT, blob), 200, "secret of pepsi");
+    assertResponse(coke.octets(DECRYPT, blob), 400, "decryption failed\n");
+    assertResponse(pilot.octets(DECRYPT, blob), 400, "decryption failed\n");
+    assertResponse(pilot.post(DECRYPT, decryptRequest(1, blob)), 500, "{\"plaintext\":null,\"err\":\"api_internal_error\"}");
+    assertResponse(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/nobody/app").octets(DECRYPT, blob), 400,
         "decryption failed\n");
-    assertAnswer(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/NoName/app").octets(ENCRYPT, blob), 404,
+    assertResponse(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/NoName/app").octets(ENCRYPT, blob), 404,
         "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"api_not_found\"}");
     assertThat(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"cipher-tenants\"}").status()).isEqualTo(200);
   }
@@ -218,18 +218,18 @@ class CipherRoutesIT {
   void importedKeyDecryptsGoBlobsAndImportIsIdempotent(TestCluster cluster) throws Exception {
     byte[] key = Crypto.random(32);
     byte[] blob = new byte[1 + 12 + 5 + 16];
-    try (SecretBytes theirs = SecretBytes.copyOf(key)) {
-      byte[] encrypted = Crypto.encrypt(theirs, new byte[0], "spike".getBytes(UTF_8));
+    try (SecretBytes goKey = SecretBytes.copyOf(key)) {
+      byte[] encrypted = Crypto.encrypt(goKey, new byte[0], "spike".getBytes(UTF_8));
       System.arraycopy(encrypted, 0, blob, 1, encrypted.length);
     }
     blob[0] = '1';
-    assertAnswer(pilot.octets(DECRYPT, blob), 400, "decryption failed\n");
+    assertResponse(pilot.octets(DECRYPT, blob), 400, "decryption failed\n");
     String request = "{\"tenant\":\"\",\"key\":\"" + base64(key) + "\"}";
-    assertAnswer(pilot.post(IMPORT, request), 200, "{\"imported\":true}");
-    assertAnswer(pilot.post(IMPORT, request), 200, "{\"imported\":false}");
-    assertAnswer(pilot.post(IMPORT, request.replace("\"\"", "\"sprite\"")), 200, "{\"imported\":true}");
+    assertResponse(pilot.post(IMPORT, request), 200, "{\"imported\":true}");
+    assertResponse(pilot.post(IMPORT, request), 200, "{\"imported\":false}");
+    assertResponse(pilot.post(IMPORT, request.replace("\"\"", "\"sprite\"")), 200, "{\"imported\":true}");
     for (int i = 0; i < 3; i++) {
-      assertAnswer(cluster.client(i, LITE).octets(DECRYPT, blob), 200, "spike");
+      assertResponse(cluster.client(i, LITE).octets(DECRYPT, blob), 200, "spike");
     }
     assertThat(pilot.post("/v1/audit/log", "{\"kind\":\"CipherKeyImported\"}").body())
         .contains("\"facts\":\"for tenant 0\"").doesNotContain(base64(key));
@@ -238,15 +238,15 @@ class CipherRoutesIT {
   @Test
   void importRejectsBadKeyTenantOrCaller(TestCluster cluster) throws Exception {
     String key = base64(Crypto.random(32));
-    String no = "{\"imported\":false,\"err\":\"";
-    assertAnswer(cluster.client(0, LITE).post(IMPORT, "{\"key\":\"" + key + "\"}"), 401, no + "access_unauthorized\"}");
-    assertAnswer(pilot.post(IMPORT, "{\"key\":\"AAAA\"}"), 400, no + "api_bad_request\"}");
-    assertAnswer(pilot.post(IMPORT, "{}"), 400, no + "api_bad_request\"}");
-    assertAnswer(pilot.post(IMPORT, "{\"tenant\":\"A\",\"key\":\"" + key + "\"}"), 400, no + "api_bad_request\"}");
+    String errorPrefix = "{\"imported\":false,\"err\":\"";
+    assertResponse(cluster.client(0, LITE).post(IMPORT, "{\"key\":\"" + key + "\"}"), 401, errorPrefix + "access_unauthorized\"}");
+    assertResponse(pilot.post(IMPORT, "{\"key\":\"AAAA\"}"), 400, errorPrefix + "api_bad_request\"}");
+    assertResponse(pilot.post(IMPORT, "{}"), 400, errorPrefix + "api_bad_request\"}");
+    assertResponse(pilot.post(IMPORT, "{\"tenant\":\"A\",\"key\":\"" + key + "\"}"), 400, errorPrefix + "api_bad_request\"}");
     byte[] root = cluster.node(0).store().rootKey().copy();
-    Answer ofRoot = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
-    assertAnswer(ofRoot, 400, no + "api_bad_request\"}");
-    assertThat(ofRoot.header("X-Spike-Message"))
+    Answer rootKeyImport = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
+    assertResponse(rootKeyImport, 400, errorPrefix + "api_bad_request\"}");
+    assertThat(rootKeyImport.header("X-Spike-Message"))
         .isEqualTo("key is this cluster's root key and cannot be imported as a cipher key");
   }
 }

@@ -32,13 +32,13 @@ class ClosedTenantIT {
   private RawHttps superuser;
   private RawHttps pilot;
 
-  private static Answer ok(Answer answer) {
-    assertThat(answer.status()).as("%s %s", answer.header("X-Spike-Message"), answer.body()).isEqualTo(200);
-    return answer;
+  private static Answer ok(Answer response) {
+    assertThat(response.status()).as("%s %s", response.header("X-Spike-Message"), response.body()).isEqualTo(200);
+    return response;
   }
 
-  private static List<Grant> grants(Answer answer) throws Exception {
-    return TenantGrantCodecs.ANSWER.decode(ok(answer).body().getBytes(UTF_8)).grants();
+  private static List<Grant> grants(Answer response) throws Exception {
+    return TenantGrantCodecs.ANSWER.decode(ok(response).body().getBytes(UTF_8)).grants();
   }
 
   private static String policy(String name) {
@@ -47,7 +47,7 @@ class ClosedTenantIT {
   }
 
   @BeforeEach
-  void aClosedTenant(TestCluster cluster) throws Exception {
+  void closeTenant(TestCluster cluster) throws Exception {
     superuser = cluster.client(0, TestCluster.SUPERUSER);
     pilot = cluster.client(1, SCOPE);
     ok(pilot.post(SECRETS, PUT));
@@ -68,9 +68,9 @@ class ClosedTenantIT {
       String target = route.path() + (route.action().isEmpty() ? "" : "?action=" + route.action());
       if (route.path().startsWith("/v1/store") || route.path().startsWith("/v1/secrets/")
           || route.path().startsWith("/v1/operator/import")) {
-        Answer answer = superuser.post(target,
+        Answer response = superuser.post(target,
             PUT.replace("{\"path", "{\"patch\":true,\"version\":1,\"versions\":[1],\"path"));
-        assertThat(answer.body()).as(target).doesNotContain("canary-vaulted");
+        assertThat(response.body()).as(target).doesNotContain("canary-vaulted");
       }
     }
     assertThat(ok(pilot.post(GET, DB)).body()).as("the secret is unchanged").contains("canary-vaulted");
@@ -91,15 +91,15 @@ class ClosedTenantIT {
   }
 
   /** The identities that can read the secret, and the policies that would let others read it. */
-  private List<String> able(String... headers) throws Exception {
-    WhoCanAnswer answer = AuditUseCodecs.WHO_CAN_ANSWER
+  private List<String> whoCanRead(String... headers) throws Exception {
+    WhoCanAnswer response = AuditUseCodecs.WHO_CAN_ANSWER
         .decode(ok(superuser.post("/v1/audit/who-can", DB, headers)).body().getBytes(UTF_8));
-    return Stream.concat(answer.identities().stream().map(WhoCanAnswer.Able::actor),
-        answer.patterns().stream().map(WhoCanAnswer.Admitting::policy))
+    return Stream.concat(response.identities().stream().map(WhoCanAnswer.Able::actor),
+        response.patterns().stream().map(WhoCanAnswer.Admitting::policy))
         .filter(each -> each.equals(TestCluster.SUPERUSER) || each.startsWith("readers by")).toList();
   }
 
-  private String written() throws Exception {
+  private String writeAndGetAsOfHeader() throws Exception {
     return "X-Spike-As-Of: " + ok(pilot.post(SECRETS, PUT)).header("X-Spike-Position");
   }
 
@@ -107,21 +107,21 @@ class ClosedTenantIT {
   void whoCanReflectsClosureAtQueriedPosition() throws Exception {
     ok(superuser.post("/v1/acl/policy", policy("readers by the operator")));
     ok(pilot.post("/v1/acl/policy", policy("readers by its pilot")));
-    String closed = written();
+    String closed = writeAndGetAsOfHeader();
     grants(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"x\",\"seconds\":600}"));
-    String granted = written();
+    String granted = writeAndGetAsOfHeader();
     grants(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"done\",\"seconds\":0}"));
-    assertThat(able()).containsExactly("readers by its pilot version 1");
+    assertThat(whoCanRead()).containsExactly("readers by its pilot version 1");
 
     ok(pilot.post(TENANTS + "?action=open", NAME));
     List<String> all = List.of(TestCluster.SUPERUSER, "readers by the operator version 1",
         "readers by its pilot version 1");
-    assertThat(able()).isEqualTo(all);
-    String open = written();
-    assertThat(able(closed)).containsExactly("readers by its pilot version 1");
-    assertThat(able(granted)).containsExactly(TestCluster.SUPERUSER, "readers by its pilot version 1");
+    assertThat(whoCanRead()).isEqualTo(all);
+    String open = writeAndGetAsOfHeader();
+    assertThat(whoCanRead(closed)).containsExactly("readers by its pilot version 1");
+    assertThat(whoCanRead(granted)).containsExactly(TestCluster.SUPERUSER, "readers by its pilot version 1");
     ok(pilot.post(TENANTS + "?action=close", NAME));
-    assertThat(able(open)).isEqualTo(all);
+    assertThat(whoCanRead(open)).isEqualTo(all);
 
     ok(superuser.post("/v1/acl/policy?action=delete", "{\"id\":\"readers by the operator\"}"));
     ok(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"readers by its pilot\"}"));
@@ -135,15 +135,15 @@ class ClosedTenantIT {
         .isEqualTo(400);
     assertThat(pilot.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"x\",\"seconds\":1}").status()).isEqualTo(401);
 
-    Grant given = grants(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"ticket 4711\",\"seconds\":600}"))
+    Grant grant = grants(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"ticket 4711\",\"seconds\":600}"))
         .getFirst();
     assertThat(ok(superuser.post(GET, DB)).body()).contains("canary-vaulted");
     RawHttps auditor = cluster.client(2, SCOPE + "/role/auditor");
-    assertThat(grants(auditor.post(GRANTS + "?action=list", NAME)).getFirst()).isEqualTo(given);
-    assertThat(given.reason()).isEqualTo("ticket 4711");
-    assertThat(given.actor()).isEqualTo(TestCluster.SUPERUSER);
-    assertThat(given.until()).isAfter(given.time().plusSeconds(590));
-    long entry = given.position().sequence();
+    assertThat(grants(auditor.post(GRANTS + "?action=list", NAME)).getFirst()).isEqualTo(grant);
+    assertThat(grant.reason()).isEqualTo("ticket 4711");
+    assertThat(grant.actor()).isEqualTo(TestCluster.SUPERUSER);
+    assertThat(grant.until()).isAfter(grant.time().plusSeconds(590));
+    long entry = grant.position().sequence();
     assertThat(ok(auditor.post("/v1/audit/log", "{\"from\":" + entry + ",\"to\":" + entry + "}")).body())
         .contains("ticket 4711");
     assertThat(cluster.client(0, SCOPE + "-2").post(GRANTS + "?action=list", NAME).status()).isEqualTo(401);
@@ -161,8 +161,8 @@ class ClosedTenantIT {
     });
   }
 
-  private static String withPolicy(String tenant, String more) {
-    return "{\"name\":\"" + tenant + "\"" + more + ",\"policies\":[{\"name\":\"planted\",\"spiffeidPattern\":\"^"
+  private static String withPolicy(String tenant, String extraFields) {
+    return "{\"name\":\"" + tenant + "\"" + extraFields + ",\"policies\":[{\"name\":\"planted\",\"spiffeidPattern\":\"^"
         + WORKLOAD + "$\",\"pathPattern\":\"^.*$\",\"permissions\":[\"read\"]}]}";
   }
 

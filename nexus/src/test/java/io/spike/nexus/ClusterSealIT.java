@@ -45,8 +45,8 @@ class ClusterSealIT {
       for (int i = 0; i < 3; i++) {
         assertSealed(cluster, i);
       }
-      String early = TestCluster.STRANGER + "/before-the-restart";
-      assertThat(cluster.client(1, early).post(UNSEAL, "{}").status()).isEqualTo(401);
+      String earlyOutsider = TestCluster.STRANGER + "/before-the-restart";
+      assertThat(cluster.client(1, earlyOutsider).post(UNSEAL, "{}").status()).isEqualTo(401);
 
       for (int i = 0; i < 3; i++) {
         cluster.stop(i);
@@ -59,9 +59,9 @@ class ClusterSealIT {
       for (int i = 0; i < 3; i++) {
         assertSealed(cluster, i);
       }
-      String nobody = TestCluster.STRANGER + "/sealed";
+      String outsider = TestCluster.STRANGER + "/sealed";
       for (String route : List.of(UNSEAL, "/v1/operator/recover", "/v1/operator/restore")) {
-        assertThat(cluster.client(0, nobody).post(route, "{}").status()).as(route).isEqualTo(401);
+        assertThat(cluster.client(0, outsider).post(route, "{}").status()).as(route).isEqualTo(401);
       }
       awaitWiped(cluster);
 
@@ -77,9 +77,9 @@ class ClusterSealIT {
       String log = pilot(cluster, 0).post("/v1/audit/log", "{\"kind\":\"Unsealed\"}").body();
       assertThat(log).containsOnlyOnce("\"kind\":\"Unsealed\"").contains("from the Keepers", TestCluster.SUPERUSER);
       TestCluster.await("denials while sealed are recorded",
-          () -> denials(cluster).split(nobody, -1).length == 4);
-      TestCluster.await("denials from before the restart are recorded", () -> denials(cluster).contains(early));
-      assertThat(denials(cluster)).containsOnlyOnce(early).containsOnlyOnce("operator recover")
+          () -> denials(cluster).split(outsider, -1).length == 4);
+      TestCluster.await("denials from before the restart are recorded", () -> denials(cluster).contains(earlyOutsider));
+      assertThat(denials(cluster)).containsOnlyOnce(earlyOutsider).containsOnlyOnce("operator recover")
           .containsOnlyOnce("operator restore");
     }
   }
@@ -125,16 +125,16 @@ class ClusterSealIT {
   /** A sealed node never responds with 404, whether or not the path exists. */
   private static void assertSealed(TestCluster cluster, int node) throws Exception {
     for (String path : List.of("db/creds", "nowhere", "tenants/nobody/x")) {
-      Answer answer = pilot(cluster, node).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");
-      assertThat(answer.status()).isEqualTo(503);
-      assertThat(answer.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
-      assertThat(answer.header("X-Spike-Message")).startsWith("sealed by an operator");
+      Answer response = pilot(cluster, node).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
+      assertThat(response.header("X-Spike-Message")).startsWith("sealed by an operator");
     }
     assertThat(pilot(cluster, node).post("/v1/no/such/route", "{}").status()).isEqualTo(503);
     for (String path : List.of("secret/data/x", "secret/metadata/x", "secret/metadata?list=true", "kv/data/x")) {
-      RawHttps.Answer vaults = pilot(cluster, node).text("GET", "/v1/" + path, "");
-      assertThat(vaults.status()).as("never 404 to clients of Vault: %s", path).isEqualTo(503);
-      assertThat(vaults.body()).startsWith("{\"errors\":[\"Vault is sealed");
+      RawHttps.Answer vaultResponse = pilot(cluster, node).text("GET", "/v1/" + path, "");
+      assertThat(vaultResponse.status()).as("never 404 to clients of Vault: %s", path).isEqualTo(503);
+      assertThat(vaultResponse.body()).startsWith("{\"errors\":[\"Vault is sealed");
     }
     assertThat(pilot(cluster, node).text("GET", "/v1/sys/health", "").status()).isEqualTo(503);
     assertThat(pilot(cluster, node).text("GET", "/v1/sys/seal-status", "").body()).contains("\"sealed\":true");

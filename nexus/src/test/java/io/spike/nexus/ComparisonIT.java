@@ -42,8 +42,8 @@ class ComparisonIT {
       put(cluster, cluster.leader(), "before");
       int corrupted = leads ? cluster.leader() : cluster.follower();
       corrupt(cluster, corrupted, 1);
-      int sound = (corrupted + 1) % 3;
-      put(cluster, sound, "after");
+      int healthy = (corrupted + 1) % 3;
+      put(cluster, healthy, "after");
       await("the corrupted node fences itself", () -> cluster.halts().containsKey(corrupted));
       assertThat(cluster.halts().get(corrupted))
           .contains("node nexus-" + (corrupted + 1) + " is fenced: its state at position 1.")
@@ -51,12 +51,12 @@ class ComparisonIT {
       assertThat(directory.resolve("nexus-" + (corrupted + 1)).resolve("raft/fence")).isNotEmptyFile();
       assertThat(cluster.leader()).isNotEqualTo(corrupted);
       for (int i = 0; i < 5; i++) {
-        put(cluster, sound, "later-" + i);
+        put(cluster, healthy, "later-" + i);
       }
-      await("the other nodes report it", () -> status(cluster, sound).contains("no response; its state at position 1."));
-      assertThat(status(cluster, sound)).contains("differs from the majority, so it will fence itself");
+      await("the other nodes report it", () -> status(cluster, healthy).contains("no response; its state at position 1."));
+      assertThat(status(cluster, healthy)).contains("differs from the majority, so it will fence itself");
       assertThat(cluster.halts()).containsOnlyKeys(corrupted);
-      assertThatItComesBack(cluster, corrupted, sound);
+      assertRecovers(cluster, corrupted, healthy);
     }
   }
 
@@ -65,7 +65,7 @@ class ComparisonIT {
     try (TestCluster cluster = TestCluster.comparing(directory, 3)) {
       put(cluster, cluster.leader(), "before");
       int corrupted = cluster.follower();
-      int sound = (corrupted + 1) % 3;
+      int healthy = (corrupted + 1) % 3;
       cluster.stop(corrupted);
       try (Database database = Database.open(directory.resolve("nexus-" + (corrupted + 1)).resolve("store"))) {
         List<Change> changes = new ArrayList<>();
@@ -81,17 +81,17 @@ class ComparisonIT {
       // Stored rows are compared even without new writes.
       await("the corrupted node fences itself", () -> cluster.halts().containsKey(corrupted));
       assertThat(cluster.halts().get(corrupted)).contains("is fenced: its rows of ", " differ, while 2 of 3 members");
-      put(cluster, sound, "after");
+      put(cluster, healthy, "after");
       assertThat(cluster.halts()).containsOnlyKeys(corrupted);
 
-      assertThatItComesBack(cluster, corrupted, sound);
+      assertRecovers(cluster, corrupted, healthy);
     }
   }
 
-  private static void assertThatItComesBack(TestCluster cluster, int corrupted, int sound) throws Exception {
+  private static void assertRecovers(TestCluster cluster, int corrupted, int healthy) throws Exception {
     cluster.startAgain(corrupted);
     await("the node recovers with the same state", () -> cluster.node(corrupted).state().serves()
-        && Arrays.equals(root(cluster, corrupted), root(cluster, sound)));
+        && Arrays.equals(root(cluster, corrupted), root(cluster, healthy)));
     put(cluster, corrupted, "again");
     assertThat(cluster.halts()).containsOnlyKeys(corrupted);
   }
@@ -112,11 +112,11 @@ class ComparisonIT {
       AtomicBoolean flipped = new AtomicBoolean();
       while (!flipped.get()) {
         put(cluster, leader, "before");
-        standingStill(cluster, leader, () -> {
-          if (!isAtAWrite(cluster, leader) || !catchesUp(cluster, follower, applied(cluster, leader))) {
+        whileApplyPaused(cluster, leader, () -> {
+          if (!isAtWrite(cluster, leader) || !catchesUp(cluster, follower, applied(cluster, leader))) {
             return;
           }
-          standingStill(cluster, follower, () -> {
+          whileApplyPaused(cluster, follower, () -> {
             if (applied(cluster, leader) == applied(cluster, follower)) {
               flip(cluster, leader, 1);
               flip(cluster, follower, 2);
@@ -145,10 +145,10 @@ class ComparisonIT {
   }
 
   private static void corrupt(TestCluster cluster, int index, int bit) {
-    standingStill(cluster, index, () -> flip(cluster, index, bit));
+    whileApplyPaused(cluster, index, () -> flip(cluster, index, bit));
   }
 
-  private static void standingStill(TestCluster cluster, int index, Runnable work) {
+  private static void whileApplyPaused(TestCluster cluster, int index, Runnable work) {
     LogStore log = cluster.node(index).store().log();
     log.standingStill(() -> {
       work.run();
@@ -160,7 +160,7 @@ class ComparisonIT {
     return cluster.node(index).store().state().raft().index();
   }
 
-  private static boolean isAtAWrite(TestCluster cluster, int index) {
+  private static boolean isAtWrite(TestCluster cluster, int index) {
     LogStore log = cluster.node(index).store().log();
     return log.entry(log.state().sequence()).orElseThrow().header().kind() == EntryKind.SECRET_WRITTEN;
   }
@@ -170,9 +170,9 @@ class ComparisonIT {
   }
 
   private static void put(TestCluster cluster, int node, String path) throws Exception {
-    Answer answer = cluster.client(node, TestCluster.SUPERUSER).post(SECRETS,
+    Answer response = cluster.client(node, TestCluster.SUPERUSER).post(SECRETS,
         "{\"path\":\"" + path + "\",\"values\":{\"v\":\"1\"}}");
-    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    assertThat(response.status()).as(response.body()).isEqualTo(200);
   }
 
   private static String status(TestCluster cluster, int node) {

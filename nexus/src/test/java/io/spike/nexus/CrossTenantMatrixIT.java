@@ -48,13 +48,13 @@ class CrossTenantMatrixIT {
   /** No caller may access these tenants' secrets. The empty name is the system tenant. */
   private static final List<String> CLOSED = List.of("matrix-closed", "");
   /** Has the fields of every route; a route ignores unknown fields, as Go does. */
-  private static final String ASKED = """
+  private static final String REQUEST_BODY = """
       {"path":"PATHdb","name":"NAME","id":"NAME","tenant":"NAME","prefix":"PATH","deep":true,"limit":100,"versions":[1],
        "version":1,"values":{"v":"taken"},"spiffeid":"spiffe://spike.ist/workload/any","action":"read","sequence":SEQUENCE,
        "from":1,"pathPattern":"^tenants/matrix-closed/.*$","spiffeidPattern":"^spiffe://spike.ist/any$",
        "permissions":["super"],"plaintext":"YQ==","data":{"v":1},"maxVersions":9,"patch":true,"attributes":{}}""";
 
-  private static final int AT_ONCE = 120;
+  private static final int CONCURRENCY = 120;
 
   /** Vault requests for one secret and its folder, ordered so that each finds the state that it needs. */
   private static final List<Query> VAULT = List.of(vault(Operation.SECRET_GET, "GET data/FOLDERdb"),
@@ -67,17 +67,17 @@ class CrossTenantMatrixIT {
   private RawHttps superuser;
 
   /** A request that can be sent to any tenant. */
-  private record Query(Operation operation, String text, Asking asking) {
+  private record Query(Operation operation, String text, Sender sender) {
 
-    private interface Asking {
-      Answer ask(String tenant, String sequence, RawHttps client) throws IOException;
+    private interface Sender {
+      Answer send(String tenant, String sequence, RawHttps client) throws IOException;
     }
 
     /** The request's text, if its response leaks the canary. */
     private Optional<String> leak(String tenant, String sequence, RawHttps client) throws IOException {
-      Answer answer = asking.ask(tenant, sequence, client);
-      assertThat(answer.status()).as(text).isNotIn(0, 500);
-      return (answer.body() + answer.headers()).contains(CANARY) ? Optional.of(text) : Optional.empty();
+      Answer response = sender.send(tenant, sequence, client);
+      assertThat(response.status()).as(text).isNotIn(0, 500);
+      return (response.body() + response.headers()).contains(CANARY) ? Optional.of(text) : Optional.empty();
     }
   }
 
@@ -87,7 +87,7 @@ class CrossTenantMatrixIT {
         ? client.get(target)
         : route.octets()
             ? client.octets(target, new byte[64])
-            : client.post(target, ASKED.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
+            : client.post(target, REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
                 .replace("SEQUENCE", sequence)));
   }
 
@@ -103,9 +103,9 @@ class CrossTenantMatrixIT {
     return tenant.isEmpty() ? "matrix/" : "tenants/" + tenant + "/";
   }
 
-  private static Answer ok(Answer answer) {
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer;
+  private static Answer ok(Answer response) {
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return response;
   }
 
   private static String policy(String name, String path) {
@@ -165,12 +165,12 @@ class CrossTenantMatrixIT {
         : CALLERS;
   }
 
-  private static boolean isTried(String caller, Operation operation, String tenant) {
-    return !isOwn(caller, operation) && (NIGHTLY || !tenant.isEmpty() || CALLERS.indexOf(caller) < 2);
+  private static boolean shouldTry(String caller, Operation operation, String tenant) {
+    return !isRoleOperation(caller, operation) && (NIGHTLY || !tenant.isEmpty() || CALLERS.indexOf(caller) < 2);
   }
 
   /** Whether the caller's role exists to perform this operation. */
-  private static boolean isOwn(String caller, Operation operation) {
+  private static boolean isRoleOperation(String caller, Operation operation) {
     return caller.endsWith(Role.RECOVER.path()) && operation == Operation.OPERATOR_RECOVER
         || caller.endsWith(Role.RESTORE.path()) && operation == Operation.OPERATOR_RESTORE
         || caller.endsWith(Role.BOOTSTRAP.path()) && operation == Operation.BOOTSTRAP_VERIFY;
@@ -194,7 +194,7 @@ class CrossTenantMatrixIT {
     String sequence = ok(superuser.post(SECRETS + "?action=get", "{\"path\":\"" + root("matrix-closed") + "db\"}"))
         .header("X-Spike-Position").substring(2);
     Map<String, String> before = state();
-    List<Query> questions = Stream.concat(cluster.node(0).spike().routes().stream()
+    List<Query> queries = Stream.concat(cluster.node(0).spike().routes().stream()
         .filter(route -> route.operation() != Operation.WATCH).map(CrossTenantMatrixIT::spike), VAULT.stream())
         .toList();
     Map<String, RawHttps> withTokens = new TreeMap<>();
@@ -203,17 +203,17 @@ class CrossTenantMatrixIT {
     }
     List<Future<Optional<String>>> cells = new ArrayList<>();
     // Send concurrently: a node records ten denials per caller and second individually, and aggregates the rest.
-    try (ExecutorService all = Executors.newFixedThreadPool(AT_ONCE)) {
-      for (Query question : questions) {
-        for (String tenant : question.operation == Operation.TOKEN_CHANGE ? List.<String>of() : CLOSED) {
+    try (ExecutorService all = Executors.newFixedThreadPool(CONCURRENCY)) {
+      for (Query query : queries) {
+        for (String tenant : query.operation == Operation.TOKEN_CHANGE ? List.<String>of() : CLOSED) {
           withTokens.forEach((caller, client) -> cells.add(all.submit(
-              () -> question.leak(tenant, sequence, client).map(what -> caller + " of '" + tenant + "': " + what))));
+              () -> query.leak(tenant, sequence, client).map(what -> caller + " of '" + tenant + "': " + what))));
         }
         for (String caller : callers()) {
           for (String tenant : CLOSED) {
-            if (isTried(caller, question.operation, tenant)) {
+            if (shouldTry(caller, query.operation, tenant)) {
               RawHttps client = cluster.client(cells.size() % 3, caller);
-              cells.add(all.submit(() -> question.leak(tenant, sequence, client)
+              cells.add(all.submit(() -> query.leak(tenant, sequence, client)
                   .map(what -> caller + " of '" + tenant + "': " + what)));
             }
           }
@@ -224,7 +224,7 @@ class CrossTenantMatrixIT {
     for (Future<Optional<String>> cell : cells) {
       cell.get().ifPresent(leaks::add);
     }
-    Set<Operation> tried = questions.stream().map(Query::operation).collect(Collectors.toCollection(TreeSet::new));
+    Set<Operation> tried = queries.stream().map(Query::operation).collect(Collectors.toCollection(TreeSet::new));
     System.out.println(
         "cross-tenant matrix: " + (callers().size() + withTokens.size()) + " callers, " + tried.size() + " operations, "
             + cells.size() + " cells tried, " + leaks.size() + " leaks");
@@ -236,8 +236,8 @@ class CrossTenantMatrixIT {
   /** Control case: malformed requests would show no leak either. */
   @Test
   void vaultRequestsSucceedInOpenTenant(TestCluster cluster) throws Exception {
-    for (Query question : VAULT) {
-      assertThat(question.asking.ask(OPEN, "", cluster.client(0, IDS + "/workload/any")).status()).as(question.text)
+    for (Query query : VAULT) {
+      assertThat(query.sender.send(OPEN, "", cluster.client(0, IDS + "/workload/any")).status()).as(query.text)
           .isIn(200, 204);
     }
   }
@@ -248,10 +248,10 @@ class CrossTenantMatrixIT {
       for (String path : List.of(root("matrix-closed") + CANARY, root("") + CANARY, root(OPEN) + "marker")) {
         ok(superuser.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}"));
       }
-      String told = "";
-      while (!told.contains("marker")) {
-        told = String.valueOf(changes.next());
-        assertThat(told).doesNotContain(CANARY).isNotEqualTo("null");
+      String line = "";
+      while (!line.contains("marker")) {
+        line = String.valueOf(changes.next());
+        assertThat(line).doesNotContain(CANARY).isNotEqualTo("null");
       }
     }
   }

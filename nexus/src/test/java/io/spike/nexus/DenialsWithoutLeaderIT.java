@@ -38,9 +38,9 @@ class DenialsWithoutLeaderIT {
     Writer unavailable = new Writer(store, (_, _) -> CompletableFuture.failedFuture(new TimeoutException()), clock);
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(),
         new OperatorGrants(store, new Reader(store, cluster.node(0).raft()::confirmRead, clock), unavailable, clock));
-    Permissions stranger = new Permissions(authorizer,
+    Permissions outsider = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.STRANGER)), Operation.SECRET_GET, "db"), "");
-    DeniedException denial = catchThrowableOfType(DeniedException.class, () -> stranger.on(store.state()));
+    DeniedException denial = catchThrowableOfType(DeniedException.class, () -> outsider.on(store.state()));
 
     try (
         Denials denials = new Denials(store, unavailable, clock, "node", "spiffe://spike.ist/spike/nexus", directory)) {

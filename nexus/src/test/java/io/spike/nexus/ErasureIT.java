@@ -44,25 +44,25 @@ class ErasureIT {
       long sequence = store.secret(0, "gone").orElseThrow().version(1).orElseThrow().sequence();
       byte[] entry = store.log().stored(sequence).orElseThrow();
       assertThat(isIn(directory, destroyed)).isTrue();
-      int away = cluster.follower();
-      cluster.stop(away);
+      int stopped = cluster.follower();
+      cluster.stop(stopped);
       client = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
       assertThat(client.post(SECRETS + "?action=destroy", "{\"path\":\"gone\",\"versions\":[1]}").status())
           .isEqualTo(200);
       awaitErased(cluster, 2);
       for (int i = 0; i < 3; i++) {
-        if (i != away) {
+        if (i != stopped) {
           assertThat(isIn(directory.resolve("nexus-" + (i + 1)), destroyed)).as("node %d", i + 1).isFalse();
         }
       }
-      assertThat(isIn(directory.resolve("nexus-" + (away + 1)), destroyed)).as("the node that was stopped").isTrue();
+      assertThat(isIn(directory.resolve("nexus-" + (stopped + 1)), destroyed)).as("the node that was stopped").isTrue();
 
-      cluster.start(away);
-      NexusNode back = cluster.node(away);
+      cluster.start(stopped);
+      NexusNode restarted = cluster.node(stopped);
       // The node either replays the log padding that the others got, or the leader pads the log again.
       Awaitility.await("the node serves requests").atMost(LIMIT).until(() -> {
-        boolean serves = back.state().serves();
-        assertThat(serves && !hasErased(cluster, "nexus-" + (away + 1))).as("serves requests before it has erased").isFalse();
+        boolean serves = restarted.state().serves();
+        assertThat(serves && !hasErased(cluster, "nexus-" + (stopped + 1))).as("serves requests before it has erased").isFalse();
         return serves;
       });
       awaitErased(cluster, 3);
@@ -143,11 +143,11 @@ class ErasureIT {
   }
 
   private static boolean isIn(Path root, byte[] bytes) throws IOException {
-    String wanted = new String(bytes, StandardCharsets.ISO_8859_1);
+    String needle = new String(bytes, StandardCharsets.ISO_8859_1);
     while (true) {
       try (Stream<Path> files = Files.walk(root)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(wanted)) {
+          if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(needle)) {
             return true;
           }
         }

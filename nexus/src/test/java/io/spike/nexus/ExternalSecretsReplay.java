@@ -212,9 +212,9 @@ final class ExternalSecretsReplay {
           JSONObjectUtils.toJSONString(Map.of("jwt", jwt, "role", auth.text("role"))), "")).text("auth.client_token");
     }
 
-    private Answer request(String method, String path, String body, String as) throws IOException {
+    private Answer request(String method, String path, String body, String vaultToken) throws IOException {
       return server.text(method, "/v1/" + path, body, "X-Vault-Request: true",
-          "X-Vault-Namespace: " + provider.text("namespace"), "X-Vault-Token: " + as);
+          "X-Vault-Namespace: " + provider.text("namespace"), "X-Vault-Token: " + vaultToken);
     }
 
     Node send(String method, String path, String body) throws Exception {

@@ -19,8 +19,8 @@ class FeatureLevelTaskIT {
   @Test
   void levelRisesOnlyWhenAllMembersSupportIt() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(directory, 3)) {
-      int away = cluster.follower();
-      cluster.stop(away);
+      int stopped = cluster.follower();
+      cluster.stop(stopped);
       cluster.bootstrap(false).run();
       cluster.awaitServing();
       assertThat(level(cluster, cluster.leader())).isEqualTo(FeatureLevel.FIRST);
@@ -35,7 +35,7 @@ class FeatureLevelTaskIT {
           "{\"path\":\"a\",\"attributes\":{\"type\":\"workload\",\"spiffeId\":\"spiffe://a/b\"}}");
       assertThat(typed.header("X-Spike-Message")).contains("requires level " + FeatureLevel.SECRET_ATTRIBUTES);
 
-      cluster.start(away);
+      cluster.start(stopped);
       TestCluster.await("all nodes are at the newest level", () -> level(cluster, 0) == FeatureLevel.NEWEST
           && level(cluster, 1) == FeatureLevel.NEWEST && level(cluster, 2) == FeatureLevel.NEWEST);
     }

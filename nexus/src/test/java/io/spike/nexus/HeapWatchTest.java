@@ -11,14 +11,14 @@ class HeapWatchTest {
 
   @Test
   void nearlyFullHeapIsReportedOnce() throws Exception {
-    BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
     // The loaded classes alone exceed this fraction.
-    HeapWatch.start(0.000_01, told::add);
+    HeapWatch.start(0.000_01, warnings::add);
     System.gc();
-    assertThat(told.poll(20, TimeUnit.SECONDS))
+    assertThat(warnings.poll(20, TimeUnit.SECONDS))
         .startsWith("the Java heap is nearly full: usage after garbage collection is ")
         .contains(" MiB, ");
     System.gc();
-    assertThat(told.poll(200, TimeUnit.MILLISECONDS)).as("a second warning").isNull();
+    assertThat(warnings.poll(200, TimeUnit.MILLISECONDS)).as("a second warning").isNull();
   }
 }

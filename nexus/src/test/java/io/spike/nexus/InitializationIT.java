@@ -77,10 +77,10 @@ class InitializationIT {
       RawHttps client = cluster.client(0, TestCluster.STRANGER);
 
       for (String path : new String[]{"/v1/store/secrets", "/v1/nowhere"}) {
-        Answer answer = client.post(path, "");
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
-        assertThat(answer.header("X-Spike-Reason")).isEqualTo("uninitialized");
+        Answer response = client.post(path, "");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
+        assertThat(response.header("X-Spike-Reason")).isEqualTo("uninitialized");
       }
       assertThat(client.get("/v1/store/secrets").status()).isEqualTo(400);
       assertThat(client.get("/health").status()).isEqualTo(501);
@@ -129,13 +129,13 @@ class InitializationIT {
   @Test
   void interleavedBootstrapWithEnoughShardsWins() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1);
-        SecretBytes beaten = Shamir.newKey(RANDOM);
+        SecretBytes loser = Shamir.newKey(RANDOM);
         SecretBytes winner = Shamir.newKey(RANDOM)) {
       cluster.leader();
-      contribute(cluster, beaten, 1, 2);
+      contribute(cluster, loser, 1, 2);
       contribute(cluster, winner, 2, 3);
 
-      Answer early = verify(cluster, beaten);
+      Answer early = verify(cluster, loser);
       assertThat(early.status()).isEqualTo(503);
       assertThat(early.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
 
@@ -144,7 +144,7 @@ class InitializationIT {
           .isEqualTo("{\"hash\":\"" + HexFormat.of().formatHex(Crypto.sha256(TEXT)) + "\"}");
       assertThat(won.status()).isEqualTo(200);
 
-      Answer late = verify(cluster, beaten);
+      Answer late = verify(cluster, loser);
       assertThat(late.status()).isEqualTo(500);
       assertThat(late.body()).isEqualTo("{\"hash\":\"\",\"err\":\"api_internal_error\"}");
       assertThat(initializations(cluster)).isEqualTo(1);
@@ -191,10 +191,10 @@ class InitializationIT {
   void verifyRejectsBadFields() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.leader();
-      Answer answer = cluster.client(0, TestCluster.BOOTSTRAP).post("/v1/bootstrap/verify",
+      Answer response = cluster.client(0, TestCluster.BOOTSTRAP).post("/v1/bootstrap/verify",
           "{\"nonce\":\"AAAA\",\"ciphertext\":\"AAAA\"}");
-      assertThat(answer.status()).isEqualTo(400);
-      assertThat(answer.body()).isEqualTo("{\"hash\":\"\",\"err\":\"api_bad_request\"}");
+      assertThat(response.status()).isEqualTo(400);
+      assertThat(response.body()).isEqualTo("{\"hash\":\"\",\"err\":\"api_bad_request\"}");
     }
   }
 }

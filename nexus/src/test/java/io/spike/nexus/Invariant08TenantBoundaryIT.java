@@ -18,13 +18,13 @@ class Invariant08TenantBoundaryIT {
   private static final String GET = PUT + "?action=get";
   private static final String POLICY = "/v1/acl/policy";
   private static final String APP = "spiffe://spike.ist/workload/boundary";
-  private static final String OF_SALT = "spiffe://spike.ist/tenant/salt/app";
-  private static final String OF_PEPPER = "spiffe://spike.ist/tenant/pepper/app";
+  private static final String SALT_APP = "spiffe://spike.ist/tenant/salt/app";
+  private static final String PEPPER_APP = "spiffe://spike.ist/tenant/pepper/app";
 
   private RawHttps pilot;
 
   @BeforeEach
-  void twoTenants(TestCluster cluster) throws Exception {
+  void createTenants(TestCluster cluster) throws Exception {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     for (String tenant : new String[]{"salt", "pepper"}) {
       ok(pilot.post(PUT, "{\"path\":\"tenants/" + tenant + "/db\",\"values\":{\"v\":\"of " + tenant + "\"}}"));
@@ -37,8 +37,8 @@ class Invariant08TenantBoundaryIT {
         + "\",\"permissions\":[\"" + permission + "\"]}"));
   }
 
-  private static void ok(Answer answer) {
-    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+  private static void ok(Answer response) {
+    assertThat(response.status()).as(response.body()).isEqualTo(200);
   }
 
   @Test
@@ -61,21 +61,21 @@ class Invariant08TenantBoundaryIT {
       "tenants/salt-archive/db", "tenants/\u0440epper/db", "tenants/pepper\u200b/db", "\uff54enants/pepper/db"})
   void noPathSpellingEscapesTenant(String path, TestCluster cluster) throws Exception {
     for (int node = 0; node < 3; node++) {
-      Answer answer = cluster.client(node, APP).post(GET, "{\"path\":\"" + path + "\"}");
-      assertThat(answer.status()).isIn(400, 401, 404);
-      assertThat(answer.body()).doesNotContain("of pepper");
+      Answer response = cluster.client(node, APP).post(GET, "{\"path\":\"" + path + "\"}");
+      assertThat(response.status()).isIn(400, 401, 404);
+      assertThat(response.body()).doesNotContain("of pepper");
     }
   }
 
   @Test
   void ciphertextDecryptsOnlyInItsTenant(TestCluster cluster) throws Exception {
-    policy("boundary-salt", "^" + OF_SALT + "$", "^spike/system/cipher/exec$", "execute");
-    policy("boundary-pepper", "^" + OF_PEPPER + "$", "^spike/system/cipher/exec$", "execute");
-    byte[] blob = cluster.client(0, OF_SALT).octets("/v1/cipher/encrypt", "a text".getBytes(
+    policy("boundary-salt", "^" + SALT_APP + "$", "^spike/system/cipher/exec$", "execute");
+    policy("boundary-pepper", "^" + PEPPER_APP + "$", "^spike/system/cipher/exec$", "execute");
+    byte[] blob = cluster.client(0, SALT_APP).octets("/v1/cipher/encrypt", "a text".getBytes(
         UTF_8)).bytes();
 
-    assertThat(cluster.client(1, OF_SALT).octets("/v1/cipher/decrypt", blob).body()).isEqualTo("a text");
-    assertThat(cluster.client(1, OF_PEPPER).octets("/v1/cipher/decrypt", blob).status()).isEqualTo(400);
+    assertThat(cluster.client(1, SALT_APP).octets("/v1/cipher/decrypt", blob).body()).isEqualTo("a text");
+    assertThat(cluster.client(1, PEPPER_APP).octets("/v1/cipher/decrypt", blob).status()).isEqualTo(400);
     assertThat(pilot.octets("/v1/cipher/decrypt", blob).status()).as("the system tenant").isEqualTo(400);
   }
 }

@@ -29,22 +29,22 @@ class Invariant10PoliciesIT {
   private static final String NAME = "bob-may";
 
   private static void grant(RawHttps pilot, String permission) throws Exception {
-    Answer answer = pilot.post(POLICY, "{\"name\":\"" + NAME + "\",\"spiffeidPattern\":\"^" + BOB.replace(".", "\\\\.")
+    Answer response = pilot.post(POLICY, "{\"name\":\"" + NAME + "\",\"spiffeidPattern\":\"^" + BOB.replace(".", "\\\\.")
         + "$\",\"pathPattern\":\"^revoked/.*$\",\"permissions\":[\"" + permission + "\"]}");
-    assertThat(answer.status()).isEqualTo(200);
+    assertThat(response.status()).isEqualTo(200);
   }
 
   private static void revoke(RawHttps pilot) throws Exception {
     assertThat(pilot.post(POLICY + "?action=delete", "{\"id\":\"" + NAME + "\"}").status()).isEqualTo(200);
   }
 
-  private static void put(RawHttps as, String value) throws Exception {
-    assertThat(as.post(SECRETS, "{\"path\":\"revoked/secret\",\"values\":{\"v\":\"" + value + "\"}}").status())
+  private static void put(RawHttps client, String value) throws Exception {
+    assertThat(client.post(SECRETS, "{\"path\":\"revoked/secret\",\"values\":{\"v\":\"" + value + "\"}}").status())
         .isEqualTo(200);
   }
 
   private interface Calls {
-    void as(RawHttps bob) throws Exception;
+    void send(RawHttps bob) throws Exception;
   }
 
   private interface Rounds {
@@ -52,15 +52,15 @@ class Invariant10PoliciesIT {
   }
 
   /** Sends requests as Bob to every node until the rounds are over. */
-  private static void beside(TestCluster cluster, Calls calls, Rounds rounds) throws Exception {
-    AtomicBoolean over = new AtomicBoolean();
+  private static void runConcurrently(TestCluster cluster, Calls calls, Rounds rounds) throws Exception {
+    AtomicBoolean finished = new AtomicBoolean();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> callers = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         int node = i;
         callers.add(threads.submit(() -> {
-          while (!over.get()) {
-            calls.as(cluster.client(node, BOB));
+          while (!finished.get()) {
+            calls.send(cluster.client(node, BOB));
           }
           return null;
         }));
@@ -68,7 +68,7 @@ class Invariant10PoliciesIT {
       try {
         rounds.run();
       } finally {
-        over.set(true);
+        finished.set(true);
       }
       for (Future<?> done : callers) {
         done.get();
@@ -81,11 +81,11 @@ class Invariant10PoliciesIT {
     AtomicLong shown = new AtomicLong();
     AtomicLong denied = new AtomicLong();
     put(cluster.client(0, TestCluster.SUPERUSER), "begin");
-    beside(cluster, bob -> {
-      Answer answer = bob.post(SECRETS + "?action=get", "{\"path\":\"revoked/secret\"}");
-      assertThat(answer.status()).as(answer.toString()).isIn(200, 401);
-      assertThat(answer.body()).doesNotContain("hidden");
-      (answer.status() == 200 ? shown : denied).incrementAndGet();
+    runConcurrently(cluster, bob -> {
+      Answer response = bob.post(SECRETS + "?action=get", "{\"path\":\"revoked/secret\"}");
+      assertThat(response.status()).as(response.toString()).isIn(200, 401);
+      assertThat(response.body()).doesNotContain("hidden");
+      (response.status() == 200 ? shown : denied).incrementAndGet();
     }, () -> {
       for (int round = 0; round < ROUNDS; round++) {
         RawHttps one = cluster.client(round % 3, TestCluster.SUPERUSER);
@@ -109,10 +109,10 @@ class Invariant10PoliciesIT {
     AtomicLong written = new AtomicLong();
     EventStore store = cluster.node(cluster.leader()).store();
     long begin = store.state().sequence();
-    beside(cluster, bob -> {
-      Answer answer = bob.post(SECRETS, "{\"path\":\"revoked/written\",\"values\":{\"v\":\"bob\"}}");
-      assertThat(answer.status()).as(answer.toString()).isIn(200, 401);
-      written.addAndGet(answer.status() == 200 ? 1 : 0);
+    runConcurrently(cluster, bob -> {
+      Answer response = bob.post(SECRETS, "{\"path\":\"revoked/written\",\"values\":{\"v\":\"bob\"}}");
+      assertThat(response.status()).as(response.toString()).isIn(200, 401);
+      written.addAndGet(response.status() == 200 ? 1 : 0);
     }, () -> {
       for (int round = 0; round < ROUNDS; round++) {
         grant(cluster.client(round % 3, TestCluster.SUPERUSER), "write");
@@ -122,16 +122,16 @@ class Invariant10PoliciesIT {
       }
     });
     boolean inForce = false;
-    long landed = 0;
+    long committed = 0;
     for (long sequence = begin + 1; sequence <= store.state().sequence(); sequence++) {
       Header header = store.log().entry(sequence).orElseThrow().header();
       if (header.kind() == EntryKind.POLICY_WRITTEN || header.kind() == EntryKind.POLICY_DELETED) {
         inForce = header.kind() == EntryKind.POLICY_WRITTEN;
       } else if (header.kind() == EntryKind.SECRET_WRITTEN) {
         assertThat(inForce).as("entry %d", sequence).isTrue();
-        landed++;
+        committed++;
       }
     }
-    assertThat(landed).isEqualTo(written.get()).isGreaterThan(3L * ROUNDS);
+    assertThat(committed).isEqualTo(written.get()).isGreaterThan(3L * ROUNDS);
   }
 }

@@ -30,14 +30,14 @@ class Invariant11NoPlaintextIT {
   private static final String ROLES = "spiffe://spike.ist/spike/";
   private static final int ROUTES_TRIED = 18;
 
-  private final List<String> said = new CopyOnWriteArrayList<>();
+  private final List<String> output = new CopyOnWriteArrayList<>();
   private final List<String> messages = new ArrayList<>();
 
   /** Collects every log line with its stack trace. */
   private final class Listener extends AppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
-      said.add(event.getFormattedMessage()
+      output.add(event.getFormattedMessage()
           + (event.getThrowableProxy() == null ? "" : ThrowableProxyUtil.asString(event.getThrowableProxy())));
     }
   }
@@ -50,8 +50,8 @@ class Invariant11NoPlaintextIT {
     return numbers.stream().collect(Collectors.joining(","));
   }
 
-  private void told(Answer answer) {
-    messages.add(answer.header("X-Spike-Message"));
+  private void collectMessage(Answer response) {
+    messages.add(response.header("X-Spike-Message"));
   }
 
   @Test
@@ -74,49 +74,49 @@ class Invariant11NoPlaintextIT {
     }
 
     assertThat(messages).hasSize(2 * ROUTES_TRIED);
-    assertThat(said).isNotEmpty();
+    assertThat(output).isNotEmpty();
     TestCluster.await("the audit stream", () -> cluster.told.size() >= messages.size());
-    said.addAll(messages);
-    said.addAll(cluster.told);
+    output.addAll(messages);
+    output.addAll(cluster.told);
     for (String form : List.of(CANARY, BASE64, BASE64.substring(0, 20), HexFormat.of().formatHex(BYTES), numbers())) {
-      assertThat(said).noneMatch(line -> line.contains(form));
+      assertThat(output).noneMatch(line -> line.contains(form));
     }
   }
 
   private void secrets(TestCluster cluster, int node) throws Exception {
     RawHttps pilot = cluster.client(node, TestCluster.SUPERUSER);
-    RawHttps stranger = cluster.client(node, TestCluster.STRANGER + "/plaintext");
+    RawHttps outsider = cluster.client(node, TestCluster.STRANGER + "/plaintext");
     String put = "/v1/store/secrets";
     String good = "{\"path\":\"plaintext\",\"values\":{\"k\":\"" + CANARY + "\"}}";
-    told(pilot.post(put, good));
-    told(pilot.post(put + "?action=get", "{\"path\":\"plaintext\"}"));
-    told(pilot.post(put, good.substring(0, good.length() - 2)));
-    told(pilot.post(put, good + CANARY));
-    told(pilot.post(put, "{\"path\":\"plaintext\",\"values\":\"" + CANARY + "\"}"));
-    told(pilot.post(put, "{\"path\":\"plaintext\",\"values\":[\"" + CANARY + "\"]}"));
-    told(pilot.post(put, "{\"path\":\"plaintext\",\"values\":{\"k\":\"" + CANARY.repeat(40_000) + "\"}}"));
-    told(stranger.post(put, good));
-    told(pilot.post("/v1/operator/import",
+    collectMessage(pilot.post(put, good));
+    collectMessage(pilot.post(put + "?action=get", "{\"path\":\"plaintext\"}"));
+    collectMessage(pilot.post(put, good.substring(0, good.length() - 2)));
+    collectMessage(pilot.post(put, good + CANARY));
+    collectMessage(pilot.post(put, "{\"path\":\"plaintext\",\"values\":\"" + CANARY + "\"}"));
+    collectMessage(pilot.post(put, "{\"path\":\"plaintext\",\"values\":[\"" + CANARY + "\"]}"));
+    collectMessage(pilot.post(put, "{\"path\":\"plaintext\",\"values\":{\"k\":\"" + CANARY.repeat(40_000) + "\"}}"));
+    collectMessage(outsider.post(put, good));
+    collectMessage(pilot.post("/v1/operator/import",
         "{\"path\":\"plaintext\",\"version\":1,\"values\":{\"k\":\"" + CANARY + "\"}}"));
   }
 
   private void ciphers(TestCluster cluster, int node) throws Exception {
     RawHttps pilot = cluster.client(node, TestCluster.SUPERUSER);
-    RawHttps stranger = cluster.client(node, TestCluster.STRANGER + "/plaintext");
-    told(pilot.post("/v1/cipher/encrypt", "{\"plaintext\":\"" + BASE64 + "\"}"));
-    told(pilot.post("/v1/cipher/encrypt", "{\"plaintext\":\"" + CANARY + "\"}"));
-    told(stranger.octets("/v1/cipher/encrypt", BYTES));
-    told(pilot.octets("/v1/cipher/decrypt", BYTES));
-    told(pilot.post("/v1/cipher/decrypt",
+    RawHttps outsider = cluster.client(node, TestCluster.STRANGER + "/plaintext");
+    collectMessage(pilot.post("/v1/cipher/encrypt", "{\"plaintext\":\"" + BASE64 + "\"}"));
+    collectMessage(pilot.post("/v1/cipher/encrypt", "{\"plaintext\":\"" + CANARY + "\"}"));
+    collectMessage(outsider.octets("/v1/cipher/encrypt", BYTES));
+    collectMessage(pilot.octets("/v1/cipher/decrypt", BYTES));
+    collectMessage(pilot.post("/v1/cipher/decrypt",
         "{\"version\":1,\"nonce\":\"" + BASE64 + "\",\"ciphertext\":\"" + BASE64 + "\"}"));
-    told(pilot.post("/v1/keys/cipher/import", "{\"key\":\"" + BASE64 + "\"}"));
-    told(pilot.post("/v1/keys/cipher/import", "{\"key\":\"" + BASE64 + BASE64 + "\"}"));
+    collectMessage(pilot.post("/v1/keys/cipher/import", "{\"key\":\"" + BASE64 + "\"}"));
+    collectMessage(pilot.post("/v1/keys/cipher/import", "{\"key\":\"" + BASE64 + BASE64 + "\"}"));
   }
 
   private void shards(TestCluster cluster, int node) throws Exception {
     String restore = "/v1/operator/restore";
     String body = "{\"id\":1,\"shard\":[" + numbers() + "]}";
-    told(cluster.client(node, ROLES + "pilot/role/restore").post(restore, body));
-    told(cluster.client(node, TestCluster.SUPERUSER).post(restore, body));
+    collectMessage(cluster.client(node, ROLES + "pilot/role/restore").post(restore, body));
+    collectMessage(cluster.client(node, TestCluster.SUPERUSER).post(restore, body));
   }
 }

@@ -42,8 +42,8 @@ class JournalTaskIT {
   private static final String NODE = "another-node";
   private static final int SYSTEM = 0;
   /** A tenant ID without keys, which is drained before all others. */
-  private static final int CLOSED = -1;
-  private static final int CLOSED_BYTES = 31;
+  private static final int KEYLESS_TENANT = -1;
+  private static final int KEYLESS_RECORD_BYTES = 31;
 
   @TempDir
   Path data;
@@ -69,25 +69,25 @@ class JournalTaskIT {
   void tenantsDrainIndependentlyAndGapsAreLogged() throws Exception {
     AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
     InstantSource clock = () -> Instant.now().plus(ahead.get());
-    AtomicBoolean refuses = new AtomicBoolean();
+    AtomicBoolean refuseNext = new AtomicBoolean();
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
       EventStore store = cluster.shown();
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets",
           "{\"path\":\"tenants/acme/a\",\"values\":{}}").status()).isEqualTo(200);
       int acme = store.tenant("acme").orElseThrow();
-      Writer writer = new Writer(store, (proposal, deadline) -> refuses.getAndSet(false)
+      Writer writer = new Writer(store, (proposal, deadline) -> refuseNext.getAndSet(false)
           ? CompletableFuture.completedFuture(
               new Outcome.Refused(new Refusal.Malformed(), store.state().sequence(), store.state().logTime()).encode())
           : cluster.node(0).raft().submit(proposal, deadline), clock);
       try (Journal journal = Journal.open(data.resolve("journal"), clock, _ -> 0);
           JournalTask _ = new JournalTask(journal, store, writer, clock, NODE, "spiffe://spike.ist/spike/nexus/9",
               _ -> RecordingMode.FULL)) {
-        journal.append(CLOSED, new byte[]{1, 2, 3});
+        journal.append(KEYLESS_TENANT, new byte[]{1, 2, 3});
         journal.append(SYSTEM, encrypted(store, "", "first"));
         awaitNumber(store, SYSTEM, 1);
-        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == CLOSED_BYTES);
+        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == KEYLESS_RECORD_BYTES);
 
-        refuses.set(true);
+        refuseNext.set(true);
         journal.append(acme, encrypted(store, "acme", "refused"));
         awaitNumber(store, SYSTEM, 2);
         journal.append(acme, encrypted(store, "acme", "second"));
@@ -105,7 +105,7 @@ class JournalTaskIT {
             assertThat(refused.path()).startsWith("record 1 of tenant " + acme + " ");
             assertThat(refused.outcome()).startsWith("lost: the log refuses");
           }, closed -> {
-            assertThat(closed.path()).startsWith("record 1 of tenant " + Integer.toUnsignedString(CLOSED) + " ");
+            assertThat(closed.path()).startsWith("record 1 of tenant " + Integer.toUnsignedString(KEYLESS_TENANT) + " ");
             assertThat(closed.outcome()).isEqualTo("lost: its tenant's keys did not open");
           });
     }
@@ -115,19 +115,19 @@ class JournalTaskIT {
   void tornTailIsLoggedWhileEarlierRecordIsPending() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
       EventStore store = cluster.shown();
-      Path left = data.resolve("journal");
-      try (Journal journal = Journal.open(left, Instant::now, _ -> 0)) {
-        journal.append(CLOSED, new byte[]{1, 2, 3});
+      Path journalDirectory = data.resolve("journal");
+      try (Journal journal = Journal.open(journalDirectory, Instant::now, _ -> 0)) {
+        journal.append(KEYLESS_TENANT, new byte[]{1, 2, 3});
         journal.append(SYSTEM, encrypted(store, "", "whole"));
       }
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(left)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(journalDirectory)) {
         Files.write(files.iterator().next(), new byte[5], StandardOpenOption.APPEND);
       }
       Writer writer = new Writer(store, cluster.node(0).raft()::submit, Instant::now);
-      try (Journal journal = Journal.open(left, Instant::now, _ -> 0);
+      try (Journal journal = Journal.open(journalDirectory, Instant::now, _ -> 0);
           JournalTask _ = new JournalTask(journal, store, writer, Instant::now, NODE,
               "spiffe://spike.ist/spike/nexus/9", _ -> RecordingMode.FULL)) {
-        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == CLOSED_BYTES);
+        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == KEYLESS_RECORD_BYTES);
       }
       assertThat(recorded(store)).filteredOn(record -> record.operation().equals("record answers"))
           .extracting(AccessRecord::path)
@@ -144,39 +144,39 @@ class JournalTaskIT {
           .isEqualTo(200);
       assertThat(client.post("/v1/audit/recording", "{\"tenant\":\"full\",\"mode\":\"full\"}").status()).isEqualTo(200);
       Path journal = cluster.config(0).dataDirectory().resolve("journal");
-      Path away = journal.resolveSibling("away");
-      Files.move(journal, away);
+      Path moved = journal.resolveSibling("away");
+      Files.move(journal, moved);
       Files.createFile(journal);
-      List<String> answered = new ArrayList<>();
-      RawHttps.Answer answer = read(client, answered);
+      List<String> served = new ArrayList<>();
+      RawHttps.Answer response = read(client, served);
       // The open file accepts records a little longer.
-      while (answer.status() == 200) {
-        answer = read(client, answered);
+      while (response.status() == 200) {
+        response = read(client, served);
       }
-      assertThat(answer.status()).isEqualTo(503);
-      assertThat(answer.header("X-Spike-Reason")).isEqualTo("overloaded");
-      assertThat(answer.header("X-Spike-Message")).isEqualTo(
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.header("X-Spike-Reason")).isEqualTo("overloaded");
+      assertThat(response.header("X-Spike-Message")).isEqualTo(
           "this node cannot write access records because its audit journal is full or not writable; retry on another node");
-      assertThat(answer.body()).doesNotContain("canary");
+      assertThat(response.body()).doesNotContain("canary");
 
       Files.delete(journal);
-      Files.move(away, journal);
-      assertThat(read(client, answered).status()).isEqualTo(200);
+      Files.move(moved, journal);
+      assertThat(read(client, served).status()).isEqualTo(200);
       TestCluster.await("the backlog is empty", () -> cluster.node(0).unrecorded().equals(Journal.Backlog.NONE));
       assertThat(recorded(cluster.shown())).filteredOn(record -> record.path().equals("tenants/full/a"))
-          .extracting(AccessRecord::request).containsExactlyElementsOf(answered);
+          .extracting(AccessRecord::request).containsExactlyElementsOf(served);
     }
   }
 
   /** Adds the request ID to the list if the read succeeds. */
-  private static RawHttps.Answer read(RawHttps client, List<String> answered) throws IOException {
-    String request = "read-" + answered.size();
-    RawHttps.Answer answer = client.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/full/a\"}",
+  private static RawHttps.Answer read(RawHttps client, List<String> served) throws IOException {
+    String request = "read-" + served.size();
+    RawHttps.Answer response = client.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/full/a\"}",
         "X-Spike-Request-Id: " + request);
-    if (answer.status() == 200) {
-      answered.add(request);
+    if (response.status() == 200) {
+      served.add(request);
     }
-    return answer;
+    return response;
   }
 
   @Test

@@ -49,34 +49,34 @@ final class KvApi implements Api {
   KvApi(SecretService secrets, Map<String, SpiffeId> tokens) {
     this.tokens = tokens;
     this.routes = new PathTable<>(Map.of(ROOT + "data/{path...}", Map.of(
-        "GET", new Route<>(Operation.SECRET_GET, KvApi::place, TenantPath::full, (call, at) -> get(secrets, call, at)),
-        "PUT", new Route<>(Operation.SECRET_PUT, KvApi::written, Written::full, (call, written) -> {
-          Result<Long> version = secrets.put(call, written.at, written.json);
+        "GET", new Route<>(Operation.SECRET_GET, KvApi::tenantPath, TenantPath::full, (call, path) -> get(secrets, call, path)),
+        "PUT", new Route<>(Operation.SECRET_PUT, KvApi::putRequest, PutRequest::full, (call, put) -> {
+          Result<Long> version = secrets.put(call, put.path, put.json);
           return new HttpResponse(200, JSON, ("{\"version\":" + version.value() + "}").getBytes(UTF_8),
               version.position());
-        }).checked(written -> SecretPaths.fault(written.full())),
-        "DELETE", new Route<>(Operation.SECRET_DELETE, KvApi::place, TenantPath::full,
-            (call, at) -> new HttpResponse(204, "", new byte[0], secrets
-                .change(call, at, VersionSelection.CURRENT, VersionChange.of(Action.DELETE, List.of())).position())))));
+        }).checked(put -> SecretPaths.fault(put.full())),
+        "DELETE", new Route<>(Operation.SECRET_DELETE, KvApi::tenantPath, TenantPath::full,
+            (call, path) -> new HttpResponse(204, "", new byte[0], secrets
+                .change(call, path, VersionSelection.CURRENT, VersionChange.of(Action.DELETE, List.of())).position())))));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Written(TenantPath at, byte[] json) {
+  private record PutRequest(TenantPath path, byte[] json) {
     private String full() {
-      return at.full();
+      return path.full();
     }
   }
 
-  private static TenantPath place(HttpRequest request, Map<String, String> variables) {
+  private static TenantPath tenantPath(HttpRequest request, Map<String, String> variables) {
     return new TenantPath(request.header(NAMESPACE).orElse(""), variables.getOrDefault("path", ""));
   }
 
-  private static Written written(HttpRequest request, Map<String, String> variables) throws Exception {
-    return new Written(place(request, variables), request.body());
+  private static PutRequest putRequest(HttpRequest request, Map<String, String> variables) throws Exception {
+    return new PutRequest(tenantPath(request, variables), request.body());
   }
 
-  private static HttpResponse get(SecretService secrets, Call call, TenantPath at) throws Exception {
-    Result<SecretValue> found = secrets.get(call, at, 0);
+  private static HttpResponse get(SecretService secrets, Call call, TenantPath path) throws Exception {
+    Result<SecretValue> found = secrets.get(call, path, 0);
     try (SecretValue value = found.value()) {
       return new HttpResponse(200, JSON, Arrays.copyOf(value.json(), value.json().length), found.position());
     }
@@ -89,13 +89,13 @@ final class KvApi implements Api {
 
   @Override
   public Match<?> find(HttpRequest request, Optional<Failure> notReady) throws Failure {
-    PathTable.Found<Map<String, Route<?>>> there = routes.find(request.path())
+    PathTable.Found<Map<String, Route<?>>> found = routes.find(request.path())
         .orElseThrow(() -> Failure.notFound("no handler for this path"));
-    Route<?> route = there.value().get(request.method());
+    Route<?> route = found.value().get(request.method());
     if (route == null) {
       throw UNSUPPORTED;
     }
-    return new Match<>(route, there.variables());
+    return new Match<>(route, found.variables());
   }
 
   @Override

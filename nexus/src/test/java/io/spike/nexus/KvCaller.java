@@ -40,15 +40,15 @@ final class KvCaller {
    * Creates a caller on one node.
    *
    * @param submission submits a proposal
-   * @param looked runs after each lookup of a secret's state, before the state is used
+   * @param afterLookup runs after each lookup of a secret's state, before the state is used
    */
   KvCaller(TestCluster cluster, NexusNode node, BiFunction<byte[], Instant, CompletableFuture<byte[]>> submission,
-      Runnable looked) {
+      Runnable afterLookup) {
     Reader reader = new Reader(node.store(), node.raft()::confirmRead, Instant::now);
     Writer writer = new Writer(node.store(), submission, Instant::now);
     secrets = new SecretService(node.store(), new Tenants(node.store(), reader, writer, true), reader, writer,
         new MetadataReader(node.store(), () -> {
-          looked.run();
+          afterLookup.run();
           return Instant.now();
         }), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
     authorizer = new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant);

@@ -28,7 +28,7 @@ class KvRacesIT {
   private static final OptionalLong ANY = OptionalLong.empty();
 
   /** Runs once, right after the next lookup of a secret's state. */
-  private final AtomicReference<Step> meanwhile = new AtomicReference<>(() -> {});
+  private final AtomicReference<Step> afterLookup = new AtomicReference<>(() -> {});
   private KvCaller slow;
   private KvCaller other;
 
@@ -42,7 +42,7 @@ class KvRacesIT {
     other = new KvCaller(cluster, node, node.raft()::submit, () -> {});
     slow = new KvCaller(cluster, node, node.raft()::submit, () -> {
       try {
-        meanwhile.getAndSet(() -> {}).run();
+        afterLookup.getAndSet(() -> {}).run();
       } catch (Exception e) {
         throw new IllegalStateException(e);
       }
@@ -65,7 +65,7 @@ class KvRacesIT {
   }
 
   /** Runs {@code step} in the middle of a patch, and returns the version that the patch reports. */
-  private long patched(String path, OptionalLong cas, Step step) throws Exception {
+  private long patchRacingWith(String path, OptionalLong cas, Step step) throws Exception {
     other.write(path, "old", ANY);
     return other.patch(path, json -> {
       step.run();
@@ -77,12 +77,12 @@ class KvRacesIT {
   void patchDoesNotReviveConcurrentlyDeletedSecret() throws Exception {
     for (OptionalLong cas : List.of(ANY, OptionalLong.of(1))) {
       String deleted = "races/deleted" + cas.isPresent();
-      assertThat(patched(deleted, cas, () -> other.change(deleted, Action.DELETE, List.of())))
+      assertThat(patchRacingWith(deleted, cas, () -> other.change(deleted, Action.DELETE, List.of())))
           .as("the deleted version").isEqualTo(1);
       String destroyed = "races/destroyed" + cas.isPresent();
-      assertThat(patched(destroyed, cas, () -> other.change(destroyed, Action.DESTROY, List.of(1L)))).isEqualTo(1);
+      assertThat(patchRacingWith(destroyed, cas, () -> other.change(destroyed, Action.DESTROY, List.of(1L)))).isEqualTo(1);
       String removed = "races/removed" + cas.isPresent();
-      assertThatThrownBy(() -> patched(removed, cas, () -> remove(removed))).isInstanceOf(Failure.class);
+      assertThatThrownBy(() -> patchRacingWith(removed, cas, () -> remove(removed))).isInstanceOf(Failure.class);
       for (String path : List.of(deleted, destroyed, removed)) {
         assertThat(other.write(path, "new", ANY)).as("%s: nothing was written", path).isEqualTo(2);
       }
@@ -93,11 +93,11 @@ class KvRacesIT {
   void committedWriteSucceedsDespiteLaterChanges(TestCluster cluster)
       throws Exception {
     NexusNode node = cluster.node(cluster.leader());
-    AtomicReference<Step> decided = new AtomicReference<>(() -> {});
+    AtomicReference<Step> afterCommit = new AtomicReference<>(() -> {});
     KvCaller writer = new KvCaller(cluster, node,
         (proposal, deadline) -> node.raft().submit(proposal, deadline).thenApplyAsync(outcome -> {
           try {
-            decided.getAndSet(() -> {}).run();
+            afterCommit.getAndSet(() -> {}).run();
           } catch (Exception e) {
             throw new IllegalStateException(e);
           }
@@ -112,23 +112,23 @@ class KvRacesIT {
       String path = each.getKey();
       change(path, old -> old.withMaxVersions(1));
       other.write(path, "old", ANY);
-      decided.set(each.getValue());
+      afterCommit.set(each.getValue());
       assertThat(writer.write(path, "mine", OptionalLong.of(1))).as(path).isEqualTo(2);
       long newest = other.write(path, "old", ANY);
-      decided.set(each.getValue());
-      SecretState.Version patched = writer.secrets()
+      afterCommit.set(each.getValue());
+      SecretState.Version patchRacingWith = writer.secrets()
           .patch(writer.call(Operation.SECRET_PUT, path), TenantPath.parse(path),
               VersionSelection.NEWEST, byte[]::clone, ANY)
           .value().version();
-      assertThat(patched.number()).as(path).isEqualTo(newest + 1);
-      assertThat(patched.readable()).as("%s: the patch has taken effect", path).isTrue();
-      assertThat(patched.stored().created()).isPositive();
+      assertThat(patchRacingWith.number()).as(path).isEqualTo(newest + 1);
+      assertThat(patchRacingWith.readable()).as("%s: the patch has taken effect", path).isTrue();
+      assertThat(patchRacingWith.stored().created()).isPositive();
     }
   }
 
   @Test
   void patchWithFutureCasConflicts() {
-    assertThatThrownBy(() -> patched("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
+    assertThatThrownBy(() -> patchRacingWith("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
         .satisfies(KvCaller::isConflict);
   }
 
@@ -163,7 +163,7 @@ class KvRacesIT {
       if (how.equals("before")) {
         remove(path);
       } else {
-        meanwhile.set(() -> remove(path));
+        afterLookup.set(() -> remove(path));
       }
       assertThatThrownBy(() -> slow.write(path, "stale", OptionalLong.of(1))).satisfies(KvCaller::isConflict);
       assertThat(slow.write(path, "new", OptionalLong.of(0))).isEqualTo(2);
@@ -173,7 +173,7 @@ class KvRacesIT {
   @Test
   void casZeroSucceedsAfterConcurrentRemoval() throws Exception {
     other.write("races/anew", "old", ANY);
-    meanwhile.set(() -> remove("races/anew"));
+    afterLookup.set(() -> remove("races/anew"));
     assertThat(slow.write("races/anew", "new", OptionalLong.of(0))).isEqualTo(2);
   }
 
@@ -181,7 +181,7 @@ class KvRacesIT {
   void concurrentlyClearedCasRequiredAllowsWrite() throws Exception {
     change("races/rule", old -> old.withCasRequired(true));
     assertThatThrownBy(() -> slow.write("races/rule", "a", ANY)).isSameAs(SecretService.CAS_REQUIRED);
-    meanwhile.set(() -> change("races/rule", old -> old.withCasRequired(false)));
+    afterLookup.set(() -> change("races/rule", old -> old.withCasRequired(false)));
     assertThat(slow.write("races/rule", "a", ANY)).isEqualTo(1);
   }
 
@@ -203,7 +203,7 @@ class KvRacesIT {
 
     change(path, old -> old.withLifetime(0, 3_600_000_000_000L));
     other.write(path, "a", ANY);
-    meanwhile.set(() -> change(path, old -> old.withCasRequired(true)));
+    afterLookup.set(() -> change(path, old -> old.withCasRequired(true)));
     slow.change(path, Action.UNDELETE, List.of(1L));
     assertThat(metadata(path).expiries()).containsKey(1L);
     assertThat(metadata(path).casRequired()).isTrue();

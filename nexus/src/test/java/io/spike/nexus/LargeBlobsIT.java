@@ -61,9 +61,9 @@ class LargeBlobsIT {
       assertThat(blob.status()).as("%d bytes: %s", length, blob.header("X-Spike-Message")).isEqualTo(200);
       assertThat(blob.header("Content-Type")).isEqualTo("application/octet-stream");
       assertThat(blob.bytes()).hasSize(length + 29).startsWith(1);
-      Answer back = pilot.octets(DECRYPT, blob.bytes());
-      assertThat(back.status()).isEqualTo(200);
-      assertThat(Arrays.equals(back.bytes(), plain)).as("%d bytes", length).isTrue();
+      Answer decrypted = pilot.octets(DECRYPT, blob.bytes());
+      assertThat(decrypted.status()).isEqualTo(200);
+      assertThat(Arrays.equals(decrypted.bytes(), plain)).as("%d bytes", length).isTrue();
     }
     assertThat(data.resolve("nexus-1").resolve("spool")).isEmptyDirectory();
   }
@@ -75,9 +75,9 @@ class LargeBlobsIT {
     for (int at : new int[]{1, 12, 13, 150_000, 300_012, 300_013, blob.length - 1}) {
       byte[] changed = blob.clone();
       changed[at] ^= 1;
-      Answer answer = pilot.octets(DECRYPT, changed);
-      assertThat(answer.status()).as("byte %d", at).isEqualTo(400);
-      assertThat(answer.body()).isEqualTo("decryption failed\n");
+      Answer response = pilot.octets(DECRYPT, changed);
+      assertThat(response.status()).as("byte %d", at).isEqualTo(400);
+      assertThat(response.body()).isEqualTo("decryption failed\n");
     }
     assertThat(pilot.octets(DECRYPT, Arrays.copyOf(blob, blob.length - 1)).status()).isEqualTo(400);
     assertThat(pilot.octets(DECRYPT, blob).status()).isEqualTo(200);
@@ -86,15 +86,15 @@ class LargeBlobsIT {
   @Test
   void oversizedBlobIsRejected() throws Exception {
     for (int i = 0; i < 5; i++) {
-      Answer answer = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
-      assertThat(answer.status()).isEqualTo(400);
-      assertThat(answer.header("X-Spike-Message")).isEqualTo("plaintext must be at most 3000000 bytes");
+      Answer response = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
+      assertThat(response.status()).isEqualTo(400);
+      assertThat(response.header("X-Spike-Message")).isEqualTo("plaintext must be at most 3000000 bytes");
     }
     byte[] blob = new byte[13 + LIMIT + 17];
     blob[0] = 1;
-    Answer answer = pilot.octets(DECRYPT, blob);
-    assertThat(answer.status()).isEqualTo(400);
-    assertThat(answer.header("X-Spike-Message"))
+    Answer response = pilot.octets(DECRYPT, blob);
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.header("X-Spike-Message"))
         .isEqualTo("ciphertext must be at most 3000016 bytes, including its tag");
     assertThat(pilot.octets(ENCRYPT, bytes(100_000)).status()).isEqualTo(200);
   }
@@ -105,11 +105,11 @@ class LargeBlobsIT {
         + "Connection: close\r\nTransfer-Encoding: chunked\r\n\r\n").getBytes(UTF_8);
     for (int length : new int[]{LIMIT, LIMIT + 1, LIMIT + 2_000_000}) {
       byte[] size = (Integer.toHexString(length) + "\r\n").getBytes(UTF_8);
-      String answer = new String(pilot.raw(head, size, bytes(length), "\r\n0\r\n\r\n".getBytes(UTF_8)), UTF_8);
+      String response = new String(pilot.raw(head, size, bytes(length), "\r\n0\r\n\r\n".getBytes(UTF_8)), UTF_8);
       if (length == LIMIT) {
-        assertThat(answer).startsWith("HTTP/1.1 200 ");
+        assertThat(response).startsWith("HTTP/1.1 200 ");
       } else {
-        assertThat(answer).startsWith("HTTP/1.1 400 ").contains("plaintext must be at most 3000000 bytes");
+        assertThat(response).startsWith("HTTP/1.1 400 ").contains("plaintext must be at most 3000000 bytes");
       }
     }
   }
@@ -117,17 +117,17 @@ class LargeBlobsIT {
   @Test
   void jsonModeHasLowerLimit() throws Exception {
     String large = "A".repeat(1_400_000);
-    Answer answer = pilot.post(ENCRYPT, "{\"plaintext\":\"" + large + "\"}");
-    assertThat(answer.status()).isEqualTo(400);
-    assertThat(answer.header("X-Spike-Message")).isEqualTo("plaintext must be at most 1048576 bytes, not 1050000");
+    Answer response = pilot.post(ENCRYPT, "{\"plaintext\":\"" + large + "\"}");
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.header("X-Spike-Message")).isEqualTo("plaintext must be at most 1048576 bytes, not 1050000");
   }
 
   @Test
   void rejectionDoesNotWaitForBody() throws Exception {
     byte[] head = ("POST " + ENCRYPT + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/octet-stream\r\n"
         + "Connection: close\r\nExpect: 100-continue\r\nContent-Length: 10000000\r\n\r\n").getBytes(UTF_8);
-    String answer = new String(cluster.client(0, TestCluster.STRANGER).raw(head), UTF_8);
-    assertThat(answer).startsWith("HTTP/1.1 401 ");
+    String response = new String(cluster.client(0, TestCluster.STRANGER).raw(head), UTF_8);
+    assertThat(response).startsWith("HTTP/1.1 401 ");
     String tooLong = new String(head, UTF_8).replace("10000000", "3000001");
     assertThat(new String(pilot.raw(tooLong.getBytes(UTF_8)), UTF_8)).startsWith("HTTP/1.1 400 ")
         .contains("plaintext must be at most 3000000 bytes");
@@ -147,10 +147,10 @@ class LargeBlobsIT {
   void spoolFailureReturns503() throws Exception {
     Path spool = data.resolve("nexus-1").resolve("spool");
     Path aside = Files.move(spool, data.resolve("aside"));
-    Answer answer = pilot.octets(ENCRYPT, bytes(100_000));
+    Answer response = pilot.octets(ENCRYPT, bytes(100_000));
     Files.move(aside, spool);
-    assertThat(answer.status()).isEqualTo(503);
-    assertThat(answer.header("X-Spike-Message"))
+    assertThat(response.status()).isEqualTo(503);
+    assertThat(response.header("X-Spike-Message"))
         .isEqualTo("this node has no space to buffer a large cipher payload; retry, or use another node");
     assertThat(status(pilot)).isEqualTo(200);
   }
@@ -164,16 +164,16 @@ class LargeBlobsIT {
         + "Connection: close\r\nContent-Length: 400000\r\n\r\n").getBytes(UTF_8);
     RawHttps uploader = cluster.client(0, app);
     assertThat(new String(uploader.raw(head, bytes(400_000)), UTF_8)).startsWith("HTTP/1.1 200 ");
-    Set<String> before = spooling();
-    String answer = new String(uploader.rawBetween(() -> {
-      TestCluster.await("the upload is being spooled", () -> !before.containsAll(spooling()));
+    Set<String> before = openSpoolFiles();
+    String response = new String(uploader.rawBetween(() -> {
+      TestCluster.await("the upload is being spooled", () -> !before.containsAll(openSpoolFiles()));
       assertThat(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"uploader\"}").status()).isEqualTo(200);
     }, head, bytes(200_000), bytes(200_000)), UTF_8);
-    assertThat(answer).startsWith("HTTP/1.1 401 ");
+    assertThat(response).startsWith("HTTP/1.1 401 ");
   }
 
   /** Spool files are unlinked, but visible as open descriptors because nodes run in this process. */
-  private static Set<String> spooling() {
+  private static Set<String> openSpoolFiles() {
     File[] open = new File("/proc/self/fd").listFiles();
     return Arrays.stream(Objects.requireNonNull(open)).map(LargeBlobsIT::target).filter(t -> t.contains("/spool/"))
         .collect(Collectors.toSet());

@@ -36,9 +36,9 @@ class LifecycleIT {
   Path data;
 
   private static void put(TestCluster cluster, int node, String path, String value) throws IOException {
-    Answer answer = cluster.client(node, TestCluster.SUPERUSER).post(PUT,
+    Answer response = cluster.client(node, TestCluster.SUPERUSER).post(PUT,
         "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
-    assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+    assertThat(response.status()).as(response.toString()).isEqualTo(200);
   }
 
   private static Answer get(TestCluster cluster, int node, String path) throws IOException {
@@ -96,10 +96,10 @@ class LifecycleIT {
       TestCluster.await("the node follows", () -> cluster.node(sealed).state().leaderName().isPresent());
 
       for (String path : List.of("there", "nowhere", "tenants/nobody/x")) {
-        Answer answer = get(cluster, sealed, path);
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
-        assertThat(answer.header("X-Spike-Reason")).isEqualTo("sealed");
+        Answer response = get(cluster, sealed, path);
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
+        assertThat(response.header("X-Spike-Reason")).isEqualTo("sealed");
       }
       assertThat(cluster.client(sealed, TestCluster.STRANGER).get("/health").status()).isEqualTo(503);
       put(cluster, cluster.leader(), "there", "y");
@@ -119,14 +119,14 @@ class LifecycleIT {
   void minorityReturns503NoLeader() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       put(cluster, 0, "there", "x");
-      int left = cluster.leader();
+      int survivor = cluster.leader();
       for (int i = 0; i < 3; i++) {
-        if (i != left) {
+        if (i != survivor) {
           cluster.stop(i);
         }
       }
-      Answer read = get(cluster, left, "nowhere");
-      Answer write = cluster.client(left, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
+      Answer read = get(cluster, survivor, "nowhere");
+      Answer write = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
 
       assertThat(read.status()).isEqualTo(503);
       assertThat(read.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
@@ -135,8 +135,8 @@ class LifecycleIT {
 
       Instant far = Instant.now().plusSeconds(600);
       TestCluster.await("requests stop waiting for an election",
-          () -> cluster.node(left).raft().shortenWithoutQuorum(far).isBefore(far));
-      Answer refused = cluster.client(left, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
+          () -> cluster.node(survivor).raft().shortenWithoutQuorum(far).isBefore(far));
+      Answer refused = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("no-leader");
       assertThat(refused.header("X-Spike-Message")).contains("lost quorum", "spike status");
     }

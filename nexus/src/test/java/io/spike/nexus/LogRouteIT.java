@@ -33,15 +33,15 @@ class LogRouteIT {
   }
 
   private long write(String target, String body) throws Exception {
-    Answer answer = node.post(target, body);
-    assertThat(answer.status()).isEqualTo(200);
-    return Long.parseLong(answer.header("X-Spike-Position").substring(2));
+    Answer response = node.post(target, body);
+    assertThat(response.status()).isEqualTo(200);
+    return Long.parseLong(response.header("X-Spike-Position").substring(2));
   }
 
   private LogAnswer log(String body) throws Exception {
-    Answer answer = node.post(LOG, body);
-    assertThat(answer.status()).isEqualTo(200);
-    return LogCodecs.ANSWER.decode(answer.body().getBytes(UTF_8));
+    Answer response = node.post(LOG, body);
+    assertThat(response.status()).isEqualTo(200);
+    return LogCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
   }
 
   private static void awaitRecorded(TestCluster cluster) {
@@ -51,7 +51,7 @@ class LogRouteIT {
     }
   }
 
-  private Map<String, LogEntry.Access> answers(long from, String requests) throws Exception {
+  private Map<String, LogEntry.Access> accessRecords(long from, String requests) throws Exception {
     return log("{\"from\":" + from + ",\"kind\":\"AccessRecorded\"}").entries().stream()
         .flatMap(entry -> entry.accesses().stream())
         .filter(access -> access.request().startsWith(requests))
@@ -106,9 +106,9 @@ class LogRouteIT {
       next = page.next();
     }
     assertThat(seen).hasSize((int) newest).isSorted().doesNotHaveDuplicates().startsWith(1L).endsWith(newest);
-    LogAnswer behind = log("{\"from\":99999999}");
-    assertThat(behind.entries()).isEmpty();
-    assertThat(behind.next()).isEqualTo(99999999);
+    LogAnswer pastEnd = log("{\"from\":99999999}");
+    assertThat(pastEnd.entries()).isEmpty();
+    assertThat(pastEnd.next()).isEqualTo(99999999);
   }
 
   @Test
@@ -157,7 +157,7 @@ class LogRouteIT {
     }
     awaitRecorded(cluster);
 
-    Map<String, String> subjects = answers(written, "looks-").values().stream()
+    Map<String, String> subjects = accessRecords(written, "looks-").values().stream()
         .collect(Collectors.toMap(LogEntry.Access::operation, LogEntry.Access::path));
     assertThat(subjects).containsExactlyInAnyOrderEntriesOf(Map.of("policy get", "looked-at", "policy list",
         "spike/system/acl", "policy history", "looked-at", "policy explain", "looked/at", "policy lint",
@@ -177,7 +177,7 @@ class LogRouteIT {
     node.post(LOG, "{\"from\":99999999}", "X-Spike-Request-Id: follows-nothing");
     awaitRecorded(cluster);
 
-    assertThat(answers(written, "follows-")).containsOnlyKeys("follows-news");
+    assertThat(accessRecords(written, "follows-")).containsOnlyKeys("follows-news");
   }
 
   @Test

@@ -85,7 +85,7 @@ class LoginAuditIT {
   private void assertProven(AuditCaller admin, String query, List<AuditRecord> records) throws Exception {
     LongSummaryStatistics range = records.stream().mapToLong(record -> record.position().sequence())
         .summaryStatistics();
-    AuditSpan span = admin.ask(Routes.AUDIT_SPAN,
+    AuditSpan span = admin.call(Routes.AUDIT_SPAN,
         "{'first':" + range.getMin() + ",'last':" + range.getMax() + ",'support':true}", AuditCodecs.SPAN);
     Path proof = Files.write(directory.resolve("proof.json"),
         AuditCodecs.FINDINGS.encode(new AuditFindings(AuditFindings.FORMAT_2,

@@ -31,8 +31,8 @@ class MembershipIT {
 
   private static List<MemberDetails> members(TestCluster cluster, int node) {
     try {
-      RawHttps.Answer answer = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster/members");
-      MembersAnswer members = MemberCodecs.ANSWER.decode(answer.body().getBytes(StandardCharsets.UTF_8));
+      RawHttps.Answer response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster/members");
+      MembersAnswer members = MemberCodecs.ANSWER.decode(response.body().getBytes(StandardCharsets.UTF_8));
       return members.members();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -50,7 +50,7 @@ class MountAliasIT {
   }
 
   private static List<Mount> list(AuditCaller caller, String tenant) throws Exception {
-    return caller.ask(LIST, "{'tenant':'" + tenant + "'}", Codecs.of(MountsAnswer.class)).mounts();
+    return caller.call(LIST, "{'tenant':'" + tenant + "'}", Codecs.of(MountsAnswer.class)).mounts();
   }
 
   private void assertRejected(String request, String message) throws Exception {

@@ -35,13 +35,13 @@ class NestedScopeIT {
     allowed(team.post(SECRETS, "{\"path\":\"tenants/nested/team-a/db\"" + VALUES));
   }
 
-  private static Answer allowed(Answer answer) {
-    assertThat(answer.status()).as("%s %s", answer.header("X-Spike-Message"), answer.body()).isEqualTo(200);
-    return answer;
+  private static Answer allowed(Answer response) {
+    assertThat(response.status()).as("%s %s", response.header("X-Spike-Message"), response.body()).isEqualTo(200);
+    return response;
   }
 
-  private static void denied(Answer answer) {
-    assertThat(answer.status()).isEqualTo(401);
+  private static void denied(Answer response) {
+    assertThat(response.status()).isEqualTo(401);
   }
 
   private static String policy(String name, String path) {
@@ -53,8 +53,8 @@ class NestedScopeIT {
     return "{\"id\":\"" + name + "\"}";
   }
 
-  private static long sequence(Answer answer) {
-    return Long.parseLong(answer.header("X-Spike-Position").substring(2));
+  private static long sequence(Answer response) {
+    return Long.parseLong(response.header("X-Spike-Position").substring(2));
   }
 
   @ParameterizedTest
@@ -130,13 +130,13 @@ class NestedScopeIT {
   void teamAuditorSeesOnlyEntriesInItsScope() throws Exception {
     long own = sequence(allowed(team.post(SECRETS, "{\"path\":\"tenants/nested/team-a/audited\"" + VALUES)));
     long other = sequence(allowed(tenant.post(SECRETS, "{\"path\":\"tenants/nested/team-b/audited\"" + VALUES)));
-    for (RawHttps who : new RawHttps[]{team, auditor}) {
-      Answer log = allowed(who.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}"));
+    for (RawHttps client : new RawHttps[]{team, auditor}) {
+      Answer log = allowed(client.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}"));
       assertThat(LogCodecs.ANSWER.decode(log.body().getBytes(UTF_8)).entries()).extracting(LogEntry::descriptor)
           .isNotEmpty()
           .allMatch(opened -> opened != null && opened.path().startsWith("team-a/"));
-      allowed(who.post("/v1/audit/prove", "{\"sequence\":" + own + "}"));
-      denied(who.post("/v1/audit/prove", "{\"sequence\":" + other + "}"));
+      allowed(client.post("/v1/audit/prove", "{\"sequence\":" + own + "}"));
+      denied(client.post("/v1/audit/prove", "{\"sequence\":" + other + "}"));
     }
     denied(auditor.post(GET, "{\"path\":\"tenants/nested/team-a/db\"}"));
   }

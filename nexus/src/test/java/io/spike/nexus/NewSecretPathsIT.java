@@ -45,9 +45,9 @@ class NewSecretPathsIT {
       "tenants /padded/x|white space", "tenants/padded/ x|white space", "padded/x\u00a0|white space",
       "\ufeffpadded/x|white space", "padded//x|//", "tenants/padded//x|//"})
   void newSecretIsRejectedOnEveryNativeRoute(String path, String cause, TestCluster cluster) throws Exception {
-    assertThat(nativeWrites(path)).allSatisfy(answer -> {
-      assertThat(answer.status()).isEqualTo(400);
-      assertThat(answer.header(Headers.MESSAGE)).contains(cause);
+    assertThat(nativeWrites(path)).allSatisfy(response -> {
+      assertThat(response.status()).isEqualTo(400);
+      assertThat(response.header(Headers.MESSAGE)).contains(cause);
     });
     assertThat(post(WRITE, path, ",'patch':true,'values':{'k':'1'}").status()).isEqualTo(404);
     assertThat(post("/v1/secrets/details", path, "").status()).isEqualTo(404);
@@ -58,9 +58,9 @@ class NewSecretPathsIT {
   @ValueSource(strings = {"padded//y", "/padded", "%20padded/y", "padded/y%20"})
   void newSecretIsRejectedOnVaultApi(String path) throws Exception {
     for (String route : List.of("data", "metadata")) {
-      Answer answer = admin.post("/v1/secret/" + route + "/" + path, "{\"data\":{\"k\":\"1\"},\"max_versions\":3}");
-      assertThat(answer.status()).isEqualTo(400);
-      assertThat(answer.body()).contains("new secret");
+      Answer response = admin.post("/v1/secret/" + route + "/" + path, "{\"data\":{\"k\":\"1\"},\"max_versions\":3}");
+      assertThat(response.status()).isEqualTo(400);
+      assertThat(response.body()).contains("new secret");
     }
   }
 

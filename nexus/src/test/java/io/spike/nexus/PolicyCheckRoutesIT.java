@@ -25,33 +25,33 @@ class PolicyCheckRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private static String question(String id, String path, String action) {
+  private static String explainRequest(String id, String path, String action) {
     return "{\"spiffeid\":\"" + id + "\",\"path\":\"" + path + "\",\"action\":\"" + action + "\"}";
   }
 
   private String put(String name, String id, String path, String permissions) throws Exception {
-    Answer answer = pilot.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"" + id
+    Answer response = pilot.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"" + id
         + "\",\"pathPattern\":\"" + path + "\",\"permissions\":[\"" + permissions + "\"]}");
-    assertThat(answer.status()).isEqualTo(200);
-    return answer.header("X-Spike-Position");
+    assertThat(response.status()).isEqualTo(200);
+    return response.header("X-Spike-Position");
   }
 
   @Test
   void explainNamesDecidingPolicyAndNearMisses() throws Exception {
     put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "list");
     String position = put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "read");
-    Answer allowed = pilot.post(EXPLAIN, question(APP, "explained/db", "read"));
+    Answer allowed = pilot.post(EXPLAIN, explainRequest(APP, "explained/db", "read"));
     assertThat(allowed.body()).isEqualTo("{\"allowed\":true,\"reason\":\"policy explained version 2\",\"policy\":"
         + "{\"name\":\"explained\",\"version\":2,\"position\":\"" + position + "\"},\"near\":[]}");
     assertThat(allowed.status()).isEqualTo(200);
-    assertThat(pilot.post(EXPLAIN, question(APP, "explained/db", "write")).body())
+    assertThat(pilot.post(EXPLAIN, explainRequest(APP, "explained/db", "write")).body())
         .isEqualTo("{\"allowed\":false,\"reason\":\"no policy allows write\",\"policy\":null,\"near\":[{"
             + "\"name\":\"explained\",\"version\":2,\"position\":\"" + position
             + "\",\"missing\":\"does not grant this permission\"}]}");
-    assertThat(pilot.post(EXPLAIN, question(TestCluster.SUPERUSER, "explained/db", "write")).body())
+    assertThat(pilot.post(EXPLAIN, explainRequest(TestCluster.SUPERUSER, "explained/db", "write")).body())
         .isEqualTo("{\"allowed\":true,\"reason\":\"role /spike/pilot/role/superuser\",\"policy\":null,\"near\":[]}");
     assertThat(
-        pilot.post(EXPLAIN, question("spiffe://spike.ist/spike/workload/role/lite", "explained/db", "read")).body())
+        pilot.post(EXPLAIN, explainRequest("spiffe://spike.ist/spike/workload/role/lite", "explained/db", "read")).body())
         .contains("\"allowed\":false", "\"near\":[]");
   }
 
@@ -59,9 +59,9 @@ class PolicyCheckRoutesIT {
   void explainAsOfUsesPoliciesOfThatPosition() throws Exception {
     String before = put("then", "^spiffe://spike\\\\.ist/explained/then$", "^then$", "read");
     put("then", "^spiffe://spike\\\\.ist/explained/other$", "^then$", "read");
-    String question = question("spiffe://spike.ist/explained/then", "then", "read");
-    assertThat(pilot.post(EXPLAIN, question).body()).contains("\"allowed\":false", "does not match this caller");
-    assertThat(pilot.post(EXPLAIN, question, "X-Spike-As-Of: " + before).body()).contains("\"allowed\":true",
+    String request = explainRequest("spiffe://spike.ist/explained/then", "then", "read");
+    assertThat(pilot.post(EXPLAIN, request).body()).contains("\"allowed\":false", "does not match this caller");
+    assertThat(pilot.post(EXPLAIN, request, "X-Spike-As-Of: " + before).body()).contains("\"allowed\":true",
         "policy then version 1");
   }
 
@@ -70,9 +70,9 @@ class PolicyCheckRoutesIT {
       "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super, put",
       "alice;db;read;spiffeid is not a SPIFFE ID"})
   void invalidExplainRequestNamesField(String id, String path, String action, String message) throws Exception {
-    Answer answer = pilot.post(EXPLAIN, question(id, path, action));
-    assertThat(answer.status()).isEqualTo(400);
-    assertThat(answer.header("X-Spike-Message")).startsWith(message);
+    Answer response = pilot.post(EXPLAIN, explainRequest(id, path, action));
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.header("X-Spike-Message")).startsWith(message);
   }
 
   @Test
@@ -80,8 +80,8 @@ class PolicyCheckRoutesIT {
     assertThat(pilot.post("/v1/store/secrets", "{\"path\":\"linted/db\",\"values\":{\"a\":\"b\"}}").status())
         .isEqualTo(200);
     put("linted wide", "^spiffe://spike\\\\.ist/linted/.*$", "^linted/.*$", "read");
-    String fine = lint("linted a", "^spiffe://spike\\\\.ist/other$", "^linted/db$");
-    assertThat(pilot.post(LINT, fine).body()).isEqualTo("{\"findings\":[],\"unchecked\":0}");
+    String clean = lint("linted a", "^spiffe://spike\\\\.ist/other$", "^linted/db$");
+    assertThat(pilot.post(LINT, clean).body()).isEqualTo("{\"findings\":[],\"unchecked\":0}");
     String bad = lint("linted b", "^spiffe://spike.ist/linted/x$", "linted/none$");
     assertThat(pilot.post(LINT, bad).body()).contains("\"rule\":\"unanchored\"", "\"rule\":\"unescaped-dot\"",
         "\"rule\":\"crosses-tenants\"", "\"rule\":\"unused\"");
@@ -104,11 +104,11 @@ class PolicyCheckRoutesIT {
   @Test
   void explainAndLintRequirePermission(TestCluster cluster) throws Exception {
     RawHttps app = cluster.client(cluster.follower(), APP);
-    assertThat(app.post(EXPLAIN, question(APP, "explained/db", "read")).status()).isEqualTo(401);
+    assertThat(app.post(EXPLAIN, explainRequest(APP, "explained/db", "read")).status()).isEqualTo(401);
     assertThat(app.post(LINT, "{}").status()).isEqualTo(401);
     put("reader", "^spiffe://spike\\\\.ist/explained/reader$", "^spike/system/acl$", "super");
     RawHttps reader = cluster.client(cluster.follower(), "spiffe://spike.ist/explained/reader");
-    assertThat(reader.post(EXPLAIN, question(APP, "none", "read")).status()).isEqualTo(200);
+    assertThat(reader.post(EXPLAIN, explainRequest(APP, "none", "read")).status()).isEqualTo(200);
     assertThat(reader.post(LINT, "{}").status()).as("findings reveal which secrets exist").isEqualTo(401);
   }
 }

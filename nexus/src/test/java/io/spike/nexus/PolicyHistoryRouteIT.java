@@ -32,23 +32,23 @@ class PolicyHistoryRouteIT {
   }
 
   /** Asserts success and returns the response's position. */
-  private static String done(Answer answer) {
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer.header("X-Spike-Position");
+  private static String positionOf(Answer response) {
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return response.header("X-Spike-Position");
   }
 
-  private static String put(RawHttps who, String name, String path) throws Exception {
-    return done(who.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"^spiffe://spike.ist/history$\","
+  private static String put(RawHttps client, String name, String path) throws Exception {
+    return positionOf(client.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"^spiffe://spike.ist/history$\","
         + "\"pathPattern\":\"" + path + "\",\"permissions\":[\"read\"]}"));
   }
 
-  private static PolicyHistoryAnswer history(RawHttps who, String name, long from) throws Exception {
-    Answer answer = who.post(HISTORY, "{\"name\":\"" + name + "\",\"from\":" + from + "}");
-    done(answer);
-    return PolicyHistoryCodecs.ANSWER.decode(answer.body().getBytes(UTF_8));
+  private static PolicyHistoryAnswer history(RawHttps client, String name, long from) throws Exception {
+    Answer response = client.post(HISTORY, "{\"name\":\"" + name + "\",\"from\":" + from + "}");
+    positionOf(response);
+    return PolicyHistoryCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
   }
 
-  private static List<String> told(List<Change> changes) {
+  private static List<String> describe(List<Change> changes) {
     return changes.stream().map(change -> change.version() + (change.deleted() ? " deleted " : " written ")
         + change.position() + " " + change.actor()).toList();
   }
@@ -56,16 +56,16 @@ class PolicyHistoryRouteIT {
   @Test
   void historyShowsAuthorsDeletionsAndOldVersions(TestCluster cluster) throws Exception {
     String admin = "spiffe://spike.ist/history/admin";
-    done(pilot.post(PUT, "{\"name\":\"history admin\",\"spiffeidPattern\":\"^" + admin
+    positionOf(pilot.post(PUT, "{\"name\":\"history admin\",\"spiffeidPattern\":\"^" + admin
         + "$\",\"pathPattern\":\"^spike/system/acl$\",\"permissions\":[\"write\"]}"));
     RawHttps writer = cluster.client(cluster.leader(), admin);
     String first = put(pilot, "history", "^a9$");
     String second = put(writer, "history", "^b9$");
-    String deleted = done(pilot.post(DELETE, "{\"id\":\"history\"}"));
-    PolicyHistoryAnswer answer = history(pilot, "history", 0);
-    assertThat(told(answer.changes())).containsExactly("2 deleted " + deleted + " " + TestCluster.SUPERUSER,
+    String deleted = positionOf(pilot.post(DELETE, "{\"id\":\"history\"}"));
+    PolicyHistoryAnswer response = history(pilot, "history", 0);
+    assertThat(describe(response.changes())).containsExactly("2 deleted " + deleted + " " + TestCluster.SUPERUSER,
         "2 written " + second + " " + admin, "1 written " + first + " " + TestCluster.SUPERUSER);
-    assertThat(answer.changes()).extracting(Change::time).isSortedAccordingTo((a, b) -> b.compareTo(a));
+    assertThat(response.changes()).extracting(Change::time).isSortedAccordingTo((a, b) -> b.compareTo(a));
 
     assertThat(pilot.post(GET, "{\"id\":\"history\"}").status()).isEqualTo(404);
     assertThat(pilot.post(GET, "{\"id\":\"history\",\"version\":3}").status()).isEqualTo(404);
@@ -76,7 +76,7 @@ class PolicyHistoryRouteIT {
     assertThat(one.body()).isEqualTo(pilot.post(GET, "{\"id\":\"history\"}", "X-Spike-As-Of: " + first).body());
 
     assertThat(writer.post(HISTORY, "{\"name\":\"history\"}").status()).as("write permission does not include read").isEqualTo(401);
-    done(pilot.post(DELETE, "{\"id\":\"history admin\"}"));
+    positionOf(pilot.post(DELETE, "{\"id\":\"history admin\"}"));
   }
 
   @Test
@@ -93,7 +93,7 @@ class PolicyHistoryRouteIT {
     List<Change> all = new ArrayList<>(page.changes());
     all.addAll(rest.changes());
     assertThat(all).extracting(Change::version).isEqualTo(versions);
-    done(pilot.post(DELETE, "{\"id\":\"long history\"}"));
+    positionOf(pilot.post(DELETE, "{\"id\":\"long history\"}"));
   }
 
   @Test
@@ -102,7 +102,7 @@ class PolicyHistoryRouteIT {
     RawHttps other = cluster.client(cluster.follower(), SCOPED + "historic-2");
     String written = put(own, "of a tenant", "^a9$");
     put(other, "of a tenant", "^b9$");
-    assertThat(told(history(own, "of a tenant", 0).changes()))
+    assertThat(describe(history(own, "of a tenant", 0).changes()))
         .containsExactly("1 written " + written + " " + SCOPED + "historic");
     String from = ",\"from\":" + written.substring(written.indexOf('.') + 1) + "}";
     assertThat(other.post(HISTORY, "{\"name\":\"of a tenant\"" + from).status()).isEqualTo(404);

@@ -30,9 +30,9 @@ class PolicyRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private static void assertAnswer(Answer answer, int status, String body) {
-    assertThat(answer.body()).isEqualTo(body);
-    assertThat(answer.status()).isEqualTo(status);
+  private static void assertResponse(Answer response, int status, String body) {
+    assertThat(response.body()).isEqualTo(body);
+    assertThat(response.status()).isEqualTo(status);
   }
 
   private static String policy(String name, String id, String path, String permissions) {
@@ -41,7 +41,7 @@ class PolicyRoutesIT {
   }
 
   private void put(String name, String id, String path, String permissions) throws Exception {
-    assertAnswer(pilot.post(PUT, policy(name, id, path, permissions)), 200, "{}");
+    assertResponse(pilot.post(PUT, policy(name, id, path, permissions)), 200, "{}");
   }
 
   @Test
@@ -54,9 +54,9 @@ class PolicyRoutesIT {
         + ",\"version\":1\\}");
     put("p 1", "^spiffe://spike\\\\.ist/workload/app$", "^api$", "\"super\"");
     assertThat(pilot.post(GET, "{\"id\":\"p 1\"}").body()).contains("\"pathPattern\":\"^api$\"", "\"version\":2");
-    assertAnswer(pilot.post(DELETE, "{\"id\":\"p 1\"}"), 200, "{}");
-    assertAnswer(pilot.post(DELETE, "{\"id\":\"p 1\"}"), 404, "{\"err\":\"api_not_found\"}");
-    assertAnswer(pilot.post(GET, "{\"id\":\"p 1\"}"), 404, "{\"id\":\"\",\"name\":\"\",\"spiffiedPattern\":\"\","
+    assertResponse(pilot.post(DELETE, "{\"id\":\"p 1\"}"), 200, "{}");
+    assertResponse(pilot.post(DELETE, "{\"id\":\"p 1\"}"), 404, "{\"err\":\"api_not_found\"}");
+    assertResponse(pilot.post(GET, "{\"id\":\"p 1\"}"), 404, "{\"id\":\"\",\"name\":\"\",\"spiffiedPattern\":\"\","
         + "\"pathPattern\":\"\",\"permissions\":null,\"createdAt\":\"0001-01-01T00:00:00Z\","
         + "\"updatedAt\":\"0001-01-01T00:00:00Z\",\"err\":\"api_not_found\"}");
   }
@@ -69,7 +69,7 @@ class PolicyRoutesIT {
     assertThat(names("{\"pathPattern\":\"^one$\"}")).containsExactly("list-a", "list-b");
     assertThat(names("{\"spiffeidPattern\":\"^spiffe://spike\\\\.ist/b$\",\"pathPattern\":\"^two$\"}"))
         .containsExactly("list-b");
-    assertAnswer(pilot.post(LIST, "{\"pathPattern\":\"(\"}"), 200, "{\"policies\":[]}");
+    assertResponse(pilot.post(LIST, "{\"pathPattern\":\"(\"}"), 200, "{\"policies\":[]}");
   }
 
   private List<String> names(String request) throws Exception {
@@ -80,12 +80,12 @@ class PolicyRoutesIT {
   @Test
   void putAndDeleteHonorCas() throws Exception {
     String text = "\"name\":\"cas\",\"spiffeidPattern\":\"^spiffe://a$\",\"pathPattern\":\"^x9$\",\"permissions\":[\"read\"]}";
-    assertAnswer(pilot.post(PUT, "{\"cas\":1," + text), 409, "{\"err\":\"entity_exists\"}");
-    assertAnswer(pilot.post(PUT, "{\"cas\":0," + text), 200, "{}");
-    assertAnswer(pilot.post(PUT, "{\"cas\":0," + text), 409, "{\"err\":\"entity_exists\"}");
-    assertAnswer(pilot.post(DELETE, "{\"id\":\"cas\",\"cas\":2}"), 409, "{\"err\":\"entity_exists\"}");
-    assertAnswer(pilot.post(DELETE, "{\"id\":\"cas\",\"cas\":1}"), 200, "{}");
-    assertAnswer(pilot.post(PUT, "{\"cas\":-2," + text), 400, "{\"err\":\"api_bad_request\"}");
+    assertResponse(pilot.post(PUT, "{\"cas\":1," + text), 409, "{\"err\":\"entity_exists\"}");
+    assertResponse(pilot.post(PUT, "{\"cas\":0," + text), 200, "{}");
+    assertResponse(pilot.post(PUT, "{\"cas\":0," + text), 409, "{\"err\":\"entity_exists\"}");
+    assertResponse(pilot.post(DELETE, "{\"id\":\"cas\",\"cas\":2}"), 409, "{\"err\":\"entity_exists\"}");
+    assertResponse(pilot.post(DELETE, "{\"id\":\"cas\",\"cas\":1}"), 200, "{}");
+    assertResponse(pilot.post(PUT, "{\"cas\":-2," + text), 400, "{\"err\":\"api_bad_request\"}");
   }
 
   @ParameterizedTest
@@ -107,9 +107,9 @@ class PolicyRoutesIT {
       "p;spiffe://a;^spike/system/.*$;\"read\";spiffeidPattern must start with ^ and end with $ when pathPattern matches the reserved path"})
   void invalidPolicyErrorNamesFieldAndLimit(String name, String id, String path, String permissions,
       String message) throws Exception {
-    Answer answer = pilot.post(PUT, policy(name, id.replace("\\", "\\\\"), path, permissions));
-    assertAnswer(answer, 400, "{\"err\":\"api_bad_request\"}");
-    assertThat(answer.header("X-Spike-Message")).startsWith(message);
+    Answer response = pilot.post(PUT, policy(name, id.replace("\\", "\\\\"), path, permissions));
+    assertResponse(response, 400, "{\"err\":\"api_bad_request\"}");
+    assertThat(response.header("X-Spike-Message")).startsWith(message);
   }
 
   @ParameterizedTest
@@ -136,7 +136,7 @@ class PolicyRoutesIT {
     put("app", "^spiffe://spike\\\\.ist/workload/app$", "^shop/.*$", "\"read\"");
     for (int i = 0; i < 3; i++) {
       RawHttps app = cluster.client(i, APP);
-      assertAnswer(app.post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}"), 200, "{\"data\":{\"v\":\"1\"}}");
+      assertResponse(app.post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}"), 200, "{\"data\":{\"v\":\"1\"}}");
       assertThat(app.post(SECRETS + "/metadata?action=get", "{\"path\":\"shop/db\"}").status()).isEqualTo(200);
       assertThat(app.post(SECRETS + "?action=get", "{\"path\":\"shop/none\"}").status()).isEqualTo(404);
       assertThat(app.post(SECRETS + "?action=get", "{\"path\":\"shops/db\"}").status()).isEqualTo(401);
@@ -148,7 +148,7 @@ class PolicyRoutesIT {
           cluster.client(i, TestCluster.STRANGER).post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}").status())
           .isEqualTo(401);
     }
-    assertAnswer(pilot.post(DELETE, "{\"id\":\"app\"}"), 200, "{}");
+    assertResponse(pilot.post(DELETE, "{\"id\":\"app\"}"), 200, "{}");
     for (int i = 0; i < 3; i++) {
       assertThat(cluster.client(i, APP).post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}").status())
           .isEqualTo(401);
@@ -162,10 +162,10 @@ class PolicyRoutesIT {
     put("admins", "^spiffe://spike\\\\.ist/workload/admin$", "^spike/system/.*$", "\"list\",\"write\",\"read\"");
     assertThat(admin.post(SECRETS + "?action=list", "{}").status()).isEqualTo(200);
     assertThat(admin.post(LIST, "{}").status()).isEqualTo(200);
-    assertAnswer(admin.post(PUT, policy("theirs", "^spiffe://a$", "^x9$", "\"read\"")), 200, "{}");
-    assertAnswer(admin.post(DELETE, "{\"id\":\"theirs\"}"), 200, "{}");
+    assertResponse(admin.post(PUT, policy("theirs", "^spiffe://a$", "^x9$", "\"read\"")), 200, "{}");
+    assertResponse(admin.post(DELETE, "{\"id\":\"theirs\"}"), 200, "{}");
     assertThat(admin.post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}").status()).isEqualTo(401);
-    assertAnswer(pilot.post(DELETE, "{\"id\":\"admins\"}"), 200, "{}");
+    assertResponse(pilot.post(DELETE, "{\"id\":\"admins\"}"), 200, "{}");
   }
 
   @Test
@@ -176,15 +176,15 @@ class PolicyRoutesIT {
     String then = written.header("X-Spike-Position");
     RawHttps app = cluster.client(cluster.follower(), APP);
     String asOf = "X-Spike-As-Of: " + then;
-    assertAnswer(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\",\"version\":1}", asOf), 200,
+    assertResponse(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\",\"version\":1}", asOf), 200,
         "{\"data\":{\"v\":\"old\"}}");
-    assertAnswer(pilot.post(SECRETS + "?action=delete", "{\"path\":\"past/db\",\"versions\":[1]}"), 200, "{}");
+    assertResponse(pilot.post(SECRETS + "?action=delete", "{\"path\":\"past/db\",\"versions\":[1]}"), 200, "{}");
     assertThat(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\",\"version\":1}", asOf).status()).isEqualTo(401);
-    assertAnswer(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\"}", asOf), 200, "{\"data\":{\"v\":\"new\"}}");
+    assertResponse(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\"}", asOf), 200, "{\"data\":{\"v\":\"new\"}}");
     put("past", "^spiffe://spike\\\\.ist/workload/app$", "^past/.*$", "\"super\"");
-    assertAnswer(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\",\"version\":1}", asOf), 200,
+    assertResponse(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\",\"version\":1}", asOf), 200,
         "{\"data\":{\"v\":\"old\"}}");
-    assertAnswer(pilot.post(DELETE, "{\"id\":\"past\"}"), 200, "{}");
+    assertResponse(pilot.post(DELETE, "{\"id\":\"past\"}"), 200, "{}");
     assertThat(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\"}", asOf).status())
         .as("a past policy grants nothing").isEqualTo(401);
     assertThat(pilot.post(GET, "{\"id\":\"past\"}", asOf).body())

@@ -32,10 +32,10 @@ class ProofRoutesIT {
   private static final String TENANT_AUDITOR = "spiffe://spike.ist/spike/pilot/scope/tenants/proof/role/auditor";
 
   private static long put(TestCluster cluster, String path) throws Exception {
-    Answer answer = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post("/v1/store/secrets",
+    Answer response = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post("/v1/store/secrets",
         "{\"path\":\"" + path + "\",\"values\":{\"user\":\"canary-value\"}}");
-    assertThat(answer.status()).isEqualTo(200);
-    return Long.parseLong(answer.header("X-Spike-Position").substring(2));
+    assertThat(response.status()).isEqualTo(200);
+    return Long.parseLong(response.header("X-Spike-Position").substring(2));
   }
 
   private static Cluster cluster(EventStore store) {
@@ -48,11 +48,11 @@ class ProofRoutesIT {
     for (int node : new int[]{cluster.leader(), cluster.follower()}) {
       EventStore store = cluster.node(node).store();
       TestCluster.await("the checkpoint arrives", () -> store.log().head().size() >= sequence);
-      Answer answer = cluster.client(node, TestCluster.STRANGER).get(CHECKPOINT);
+      Answer response = cluster.client(node, TestCluster.STRANGER).get(CHECKPOINT);
 
-      assertThat(answer.status()).isEqualTo(200);
-      assertThat(answer.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
-      SignedCheckpoint signed = SignedCheckpoint.parse(answer.body()).orElseThrow();
+      assertThat(response.status()).isEqualTo(200);
+      assertThat(response.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
+      SignedCheckpoint signed = SignedCheckpoint.parse(response.body()).orElseThrow();
       assertThat(signed.checkpoint().size()).isGreaterThanOrEqualTo(sequence);
       assertThat(signed.isSignedBy(cluster(store).logPublicKey())).isTrue();
       assertThat(signed.checkpoint().root()).isEqualTo(store.log().tree().root(signed.checkpoint().size()));
@@ -84,12 +84,12 @@ class ProofRoutesIT {
   void proofIncludesNamesButNoValue(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "tenants/proof/db/creds");
     EventStore store = cluster.node(cluster.leader()).store();
-    Answer answer = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post(PROVE,
+    Answer response = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post(PROVE,
         "{\"sequence\":" + sequence + "}");
 
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-    AuditBundle bundle = AuditCodecs.BUNDLE.decode(answer.body().getBytes(UTF_8));
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.header("Content-Type")).isEqualTo("application/json");
+    AuditBundle bundle = AuditCodecs.BUNDLE.decode(response.body().getBytes(UTF_8));
     SignedCheckpoint signed = SignedCheckpoint.parse(bundle.checkpoint()).orElseThrow();
     assertThat(bundle.entry()).isEqualTo(store.log().stored(sequence).orElseThrow());
     assertThat(Proofs.includes(signed.checkpoint().root(), signed.checkpoint().size(), sequence - 1,
@@ -137,9 +137,9 @@ class ProofRoutesIT {
     assertThat(AuditCodecs.BUNDLE.decode(one.body().getBytes(UTF_8)).parts()).isEmpty();
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/closedproof";
     assertThat(cluster.client(0, pilot).post("/v1/audit/query", "{}").body()).contains("tenant_sealed");
-    RawHttps ofPart = cluster.client(0, pilot + "/part");
+    RawHttps scopePilot = cluster.client(0, pilot + "/part");
     for (String route : List.of("/v1/audit/log", PROVE)) {
-      assertThat(ofPart.post(route, "{\"sequence\":" + sequence + "}").body()).as(route).contains("tenant_sealed");
+      assertThat(scopePilot.post(route, "{\"sequence\":" + sequence + "}").body()).as(route).contains("tenant_sealed");
     }
 
     assertThat(superuser.post("/v1/tenants?action=unseal", tenant).status()).isEqualTo(200);
@@ -157,9 +157,9 @@ class ProofRoutesIT {
     TestCluster.await("the log is signed again", () -> store.log().head().size() >= later);
 
     for (String auditor : List.of(AUDITOR, TENANT_AUDITOR)) {
-      Answer answer = cluster.client(cluster.follower(), auditor).post(CONSISTENCY, "{\"size\":" + older.size() + "}");
-      assertThat(answer.status()).isEqualTo(200);
-      ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(answer.body().getBytes(UTF_8));
+      Answer response = cluster.client(cluster.follower(), auditor).post(CONSISTENCY, "{\"size\":" + older.size() + "}");
+      assertThat(response.status()).isEqualTo(200);
+      ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(response.body().getBytes(UTF_8));
       SignedCheckpoint newest = SignedCheckpoint.parse(proof.checkpoint()).orElseThrow();
       assertThat(newest.isSignedBy(cluster(store).logPublicKey())).isTrue();
       assertThat(newest.checkpoint().size()).isGreaterThanOrEqualTo(later);

@@ -34,9 +34,9 @@ class PruningIT {
           .isEqualTo(200);
       assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"acme\",\"answers\":30}").body())
           .isEqualTo("{\"tenant\":\"acme\",\"answers\":30,\"denials\":0}");
-      long answered = answered(cluster, client, 0);
+      long oldRecord = recordRead(cluster, client, 0);
       cluster.passes(Duration.ofDays(29));
-      long answeredLater = answered(cluster, client, answered);
+      long recentRecord = recordRead(cluster, client, oldRecord);
       long later = put(cluster, client, "tenants/acme/db");
       assertThat(client.post(SECRETS + "?action=delete", "{\"path\":\"tenants/acme/db\",\"versions\":[2]}").status())
           .isEqualTo(200);
@@ -44,8 +44,8 @@ class PruningIT {
       put(cluster, client, "other");
       EventStore store = cluster.node(0).store();
       TestCluster.await("the old value is gone", () -> !store.log().holds(old, Part.VALUE));
-      TestCluster.await("the old access records are gone", () -> !store.log().holds(answered, Part.VALUE));
-      assertThat(store.log().holds(answeredLater, Part.VALUE)).isTrue();
+      TestCluster.await("the old access records are gone", () -> !store.log().holds(oldRecord, Part.VALUE));
+      assertThat(store.log().holds(recentRecord, Part.VALUE)).isTrue();
       assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"\",\"denials\":-1}").header("X-Spike-Message"))
           .isEqualTo("the retention periods 'answers' and 'denials' must be a number of days from 0 to 36500");
       assertThat(store.log().holds(kept, Part.VALUE)).as("hidden for two days").isTrue();
@@ -54,7 +54,7 @@ class PruningIT {
   }
 
   /** Performs a read and returns the sequence of the first access record entry after {@code after}. */
-  private static long answered(TestCluster cluster, RawHttps client, long after) throws Exception {
+  private static long recordRead(TestCluster cluster, RawHttps client, long after) throws Exception {
     assertThat(client.post(SECRETS + "?action=get", "{\"path\":\"tenants/acme/db\",\"version\":2}").status())
         .isEqualTo(200);
     EventStore store = cluster.node(cluster.leader()).store();
@@ -71,9 +71,9 @@ class PruningIT {
   }
 
   private static long put(TestCluster cluster, RawHttps client, String path) throws Exception {
-    RawHttps.Answer answer = client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}");
-    assertThat(answer.status()).isEqualTo(200);
-    String position = answer.header("X-Spike-Position");
+    RawHttps.Answer response = client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}");
+    assertThat(response.status()).isEqualTo(200);
+    String position = response.header("X-Spike-Position");
     long sequence = Long.parseLong(position.substring(position.indexOf('.') + 1));
     cluster.node(cluster.leader()).store().await(sequence).get();
     return sequence;

@@ -75,12 +75,12 @@ class PutPermissionIT {
 
     assertThat(admin.ok("/v1/acl/explain", path + ",'spiffeid':'" + id + "','action':'put'}").body())
         .contains("\"allowed\":true");
-    assertThat(admin.ask("/v1/acl/simulate",
+    assertThat(admin.call("/v1/acl/simulate",
         "{'since':'2020-01-01T00:00:00Z','policies':[" + narrow + "],'deleted':['wide']}", SimulateCodecs.ANSWER)
         .toString()).contains("secret delete").doesNotContain("secret put");
 
     admin.ok("/v1/acl/policy", narrow);
-    assertThat(admin.ask("/v1/acl/lint", "{}", PolicyEndpoints.LINT.responseCodec()).findings())
+    assertThat(admin.call("/v1/acl/lint", "{}", PolicyEndpoints.LINT.responseCodec()).findings())
         .filteredOn(finding -> finding.rule().equals("shadowed")).extracting(LintAnswer.Finding::policy)
         .containsExactly("narrow");
     assertThat(whoCan(admin, path + ",'action':'put'}")).contains("narrow version 1", "wide version 1");
@@ -89,7 +89,7 @@ class PutPermissionIT {
   }
 
   private static List<String> whoCan(AuditCaller caller, String body) throws Exception {
-    return caller.ask("/v1/audit/who-can", body, AuditUseCodecs.WHO_CAN_ANSWER).patterns().stream()
+    return caller.call("/v1/audit/who-can", body, AuditUseCodecs.WHO_CAN_ANSWER).patterns().stream()
         .map(WhoCanAnswer.Admitting::policy).toList();
   }
 }

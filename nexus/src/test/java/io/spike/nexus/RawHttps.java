@@ -120,9 +120,9 @@ final class RawHttps {
     boolean reusable = false;
     try {
       socket.getOutputStream().write(request);
-      Answer answer = read(socket.getInputStream());
-      reusable = !answer.header("Connection").equals("close");
-      return answer;
+      Answer response = read(socket.getInputStream());
+      reusable = !response.header("Connection").equals("close");
+      return response;
     } finally {
       if (reusable) {
         pool.release(socket);
@@ -191,10 +191,10 @@ final class RawHttps {
     void run() throws Exception;
   }
 
-  /** Like {@link #raw}, but runs {@code between} before it sends the last part. */
-  byte[] rawBetween(Doing between, byte[]... parts) throws Exception {
+  /** Like {@link #raw}, but runs {@code beforeLastPart} before it sends the last part. */
+  byte[] rawBetween(Doing beforeLastPart, byte[]... parts) throws Exception {
     try (SSLSocket socket = sent(Arrays.copyOf(parts, parts.length - 1))) {
-      between.run();
+      beforeLastPart.run();
       socket.getOutputStream().write(parts[parts.length - 1]);
       socket.getOutputStream().flush();
       return socket.getInputStream().readAllBytes();

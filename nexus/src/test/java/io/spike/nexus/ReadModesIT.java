@@ -48,18 +48,18 @@ class ReadModesIT {
     return position(leader.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}"));
   }
 
-  private static String position(Answer answer) {
-    assertThat(answer.status()).isEqualTo(200);
-    return answer.header("X-Spike-Position");
+  private static String position(Answer response) {
+    assertThat(response.status()).isEqualTo(200);
+    return response.header("X-Spike-Position");
   }
 
   private Answer asOf(String moment, String route, String body) throws Exception {
     return follower.post(route, body, "X-Spike-As-Of: " + moment);
   }
 
-  private static void assertData(Answer answer, String position, String value) {
-    assertThat(answer.body()).isEqualTo("{\"data\":{\"v\":\"" + value + "\"}}");
-    assertThat(position(answer)).isEqualTo(position);
+  private static void assertData(Answer response, String position, String value) {
+    assertThat(response.body()).isEqualTo("{\"data\":{\"v\":\"" + value + "\"}}");
+    assertThat(position(response)).isEqualTo(position);
   }
 
   @Test
@@ -176,8 +176,8 @@ class ReadModesIT {
   void atLeastReadSeesWriteOnFollower() throws Exception {
     for (int i = 0; i < 15; i++) {
       String written = put("at/least", "v" + i);
-      Answer answer = follower.post(GET, "{\"path\":\"at/least\"}", "X-Spike-Consistency: at-least=" + written);
-      assertThat(answer.body()).isEqualTo("{\"data\":{\"v\":\"v" + i + "\"}}");
+      Answer response = follower.post(GET, "{\"path\":\"at/least\"}", "X-Spike-Consistency: at-least=" + written);
+      assertThat(response.body()).isEqualTo("{\"data\":{\"v\":\"v" + i + "\"}}");
     }
     assertThat(follower.post(LIST, "{}", "X-Spike-Consistency: at-least=0.1").status()).isEqualTo(410);
     assertThat(follower.post(LIST, "{}", "X-Spike-Consistency: at-least=2.1").header("X-Spike-Reason"))
@@ -187,10 +187,10 @@ class ReadModesIT {
   @Test
   void atLeastUnreachablePositionReturns503Lagging() throws Exception {
     String beyond = put("never/comes", "x").replace("1.", "1.9000000");
-    Answer answer = follower.post(LIST, "{}", "X-Spike-Consistency: at-least=" + beyond);
-    assertThat(answer.status()).isEqualTo(503);
-    assertThat(answer.header("X-Spike-Reason")).isEqualTo("lagging");
-    assertThat(answer.header("X-Spike-Message")).startsWith("this node is at position 1.")
+    Answer response = follower.post(LIST, "{}", "X-Spike-Consistency: at-least=" + beyond);
+    assertThat(response.status()).isEqualTo(503);
+    assertThat(response.header("X-Spike-Reason")).isEqualTo("lagging");
+    assertThat(response.header("X-Spike-Message")).startsWith("this node is at position 1.")
         .endsWith(" and has not reached position " + beyond);
   }
 }

@@ -27,7 +27,7 @@ class RepeatedWriteIT {
       "the leader has gone");
 
   private enum Network {
-    WORKS, LOSES_ANSWERS, FINDS_NO_LEADER
+    WORKS, LOSES_RESPONSES, FINDS_NO_LEADER
   }
 
   private final AtomicReference<Network> network = new AtomicReference<>(Network.WORKS);
@@ -38,7 +38,7 @@ class RepeatedWriteIT {
     NexusNode node = cluster.node(cluster.leader());
     caller = new KvCaller(cluster, node, (proposal, deadline) -> switch (network.get()) {
       case WORKS -> node.raft().submit(proposal, deadline);
-      case LOSES_ANSWERS ->
+      case LOSES_RESPONSES ->
         node.raft().submit(proposal, deadline).thenCompose(_ -> CompletableFuture.failedFuture(LOST));
       case FINDS_NO_LEADER -> CompletableFuture
           .failedFuture(new UnavailableException(Reason.NO_LEADER, false, "there is no leader"));
@@ -53,15 +53,15 @@ class RepeatedWriteIT {
     long send() throws Exception;
   }
 
-  private void unanswered(Network how, Write write) {
-    network.set(how);
+  private void failWrite(Network fault, Write write) {
+    network.set(fault);
     assertThatThrownBy(write::send).isInstanceOf(UnavailableException.class);
     network.set(Network.WORKS);
   }
 
   @Test
   void retryAfterUnknownOutcomeCreatesOneVersion() throws Exception {
-    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/one", "a"));
+    failWrite(Network.LOSES_RESPONSES, () -> write("repeated/one", "a"));
     assertThat(write("repeated/one", "a")).as("the retry").isEqualTo(1);
     assertThat(write("repeated/one", "a")).as("another request with the same value").isEqualTo(2);
     assertThat(write("repeated/one", "b")).isEqualTo(3);
@@ -69,21 +69,21 @@ class RepeatedWriteIT {
 
   @Test
   void failedRetryCanBeRetried() throws Exception {
-    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/twice", "a"));
-    unanswered(Network.FINDS_NO_LEADER, () -> write("repeated/twice", "a"));
+    failWrite(Network.LOSES_RESPONSES, () -> write("repeated/twice", "a"));
+    failWrite(Network.FINDS_NO_LEADER, () -> write("repeated/twice", "a"));
     assertThat(write("repeated/twice", "a")).isEqualTo(1);
   }
 
   @Test
   void rewriteOfOldValueIsNotTreatedAsRetry() throws Exception {
-    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/back", "a"));
+    failWrite(Network.LOSES_RESPONSES, () -> write("repeated/back", "a"));
     assertThat(write("repeated/back", "b")).isEqualTo(2);
     assertThat(write("repeated/back", "a")).isEqualTo(3);
   }
 
   @Test
   void retryOfPrunedOrRemovedVersionWritesAgain() throws Exception {
-    unanswered(Network.LOSES_ANSWERS, () -> write("repeated/dropped", "a"));
+    failWrite(Network.LOSES_RESPONSES, () -> write("repeated/dropped", "a"));
     for (int i = 0; i < 10; i++) {
       write("repeated/dropped", "b");
     }
@@ -91,7 +91,7 @@ class RepeatedWriteIT {
 
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(0)}) {
       String path = "repeated/removed" + cas.isPresent();
-      unanswered(Network.LOSES_ANSWERS, () -> caller.write(path, "a", cas));
+      failWrite(Network.LOSES_RESPONSES, () -> caller.write(path, "a", cas));
       caller.secrets().remove(caller.call(Operation.SECRET_DESTROY, path), TenantPath.parse(path));
       assertThat(caller.write(path, "a", cas)).isEqualTo(2);
     }
@@ -100,7 +100,7 @@ class RepeatedWriteIT {
   @Test
   void casRetryIsRecognizedAfterVersionIsPruned() throws Exception {
     OptionalLong none = OptionalLong.of(0);
-    unanswered(Network.LOSES_ANSWERS, () -> caller.write("repeated/pushed", "a", none));
+    failWrite(Network.LOSES_RESPONSES, () -> caller.write("repeated/pushed", "a", none));
     for (int i = 0; i < 10; i++) {
       write("repeated/pushed", "b");
     }
@@ -113,7 +113,7 @@ class RepeatedWriteIT {
   void retryOfDeletedVersionWritesAgainUnlessCas() throws Exception {
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(0)}) {
       String path = "repeated/deleted" + cas.isPresent();
-      unanswered(Network.LOSES_ANSWERS, () -> caller.write(path, "a", cas));
+      failWrite(Network.LOSES_RESPONSES, () -> caller.write(path, "a", cas));
       caller.change(path, Action.DELETE, List.of());
       if (cas.isPresent()) {
         assertThatThrownBy(() -> caller.write(path, "a", cas)).satisfies(KvCaller::isConflict);
@@ -129,7 +129,7 @@ class RepeatedWriteIT {
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(1)}) {
       String path = "repeated/patch" + cas.isPresent();
       write(path, "a");
-      unanswered(Network.LOSES_ANSWERS, () -> caller.patch(path, patch, cas));
+      failWrite(Network.LOSES_RESPONSES, () -> caller.patch(path, patch, cas));
       assertThat(caller.patch(path, patch, cas)).isEqualTo(2);
       assertThat(caller.patch(path, patch, ANY)).as("another request").isEqualTo(3);
     }

@@ -26,9 +26,9 @@ class ReportRoutesIT {
 
   /** Returns the position of the write. */
   private static String write(TestCluster cluster, String target, String body) throws Exception {
-    Answer answer = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer.header("X-Spike-Position");
+    Answer response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return response.header("X-Spike-Position");
   }
 
   private static String put(TestCluster cluster, String path) throws Exception {
@@ -41,11 +41,11 @@ class ReportRoutesIT {
   }
 
   private static List<Difference> diff(TestCluster cluster, String caller, String from, String to) throws Exception {
-    Answer answer = cluster.client(cluster.follower(), caller).post(DIFF,
+    Answer response = cluster.client(cluster.follower(), caller).post(DIFF,
         "{\"from\":\"" + from + "\",\"to\":\"" + to + "\"}");
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    assertThat(answer.body()).doesNotContain("canary-reported");
-    DiffAnswer read = ReportCodecs.DIFF_ANSWER.decode(answer.body().getBytes(UTF_8));
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    assertThat(response.body()).doesNotContain("canary-reported");
+    DiffAnswer read = ReportCodecs.DIFF_ANSWER.decode(response.body().getBytes(UTF_8));
     assertThat(read.next()).isZero();
     return read.differences();
   }
@@ -116,9 +116,9 @@ class ReportRoutesIT {
   }
 
   private static WhyAnswer why(TestCluster cluster, String caller, String reference) throws Exception {
-    Answer answer = cluster.client(cluster.follower(), caller).post(WHY, "{\"reference\":\"" + reference + "\"}");
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return ReportCodecs.WHY_ANSWER.decode(answer.body().getBytes(UTF_8));
+    Answer response = cluster.client(cluster.follower(), caller).post(WHY, "{\"reference\":\"" + reference + "\"}");
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return ReportCodecs.WHY_ANSWER.decode(response.body().getBytes(UTF_8));
   }
 
   @Test
@@ -130,31 +130,31 @@ class ReportRoutesIT {
     RawHttps caller = cluster.client(cluster.leader(), id);
     String get = "{\"path\":\"why/secret\"}";
     assertThat(caller.post(SECRETS + "?action=get", get).status()).isEqualTo(200);
-    String taken = allow(cluster, "why-gave", id, "why/else");
+    String revokedAt = allow(cluster, "why-gave", id, "why/else");
     Answer denied = caller.post(SECRETS + "?action=get", get);
     assertThat(denied.status()).isEqualTo(401);
     assertThat(denied.header("X-Spike-Message")).as("the caller gets no details").isEqualTo("permission denied");
 
-    WhyAnswer answer = why(cluster, TestCluster.SUPERUSER, denied.header("X-Spike-Request-Id"));
-    assertThat(answer.actor()).isEqualTo(id);
-    assertThat(answer.operation()).isEqualTo("secret get");
-    assertThat(answer.path()).isEqualTo("why/secret");
-    assertThat(answer.rule()).isEqualTo("no policy allows read");
-    assertThat(answer.near()).extracting(WhyAnswer.Near::policy, WhyAnswer.Near::missing, WhyAnswer.Near::author)
+    WhyAnswer response = why(cluster, TestCluster.SUPERUSER, denied.header("X-Spike-Request-Id"));
+    assertThat(response.actor()).isEqualTo(id);
+    assertThat(response.operation()).isEqualTo("secret get");
+    assertThat(response.path()).isEqualTo("why/secret");
+    assertThat(response.rule()).isEqualTo("no policy allows read");
+    assertThat(response.near()).extracting(WhyAnswer.Near::policy, WhyAnswer.Near::missing, WhyAnswer.Near::author)
         .contains(org.assertj.core.groups.Tuple.tuple("why-gave", "does not match this path", TestCluster.SUPERUSER),
             org.assertj.core.groups.Tuple.tuple("why-other", "does not match this caller", TestCluster.SUPERUSER));
-    WhyAnswer.Lost lost = Objects.requireNonNull(answer.lost());
+    WhyAnswer.Lost lost = Objects.requireNonNull(response.lost());
     assertThat(lost.policy()).isEqualTo("why-gave");
     assertThat(lost.version()).isEqualTo(1);
     assertThat(lost.change()).isEqualTo("replaced");
-    assertThat(lost.position()).hasToString(taken);
-    assertThat(answer.allowedNow()).isFalse();
+    assertThat(lost.position()).hasToString(revokedAt);
+    assertThat(response.allowedNow()).isFalse();
 
     // Neither the denied caller nor another tenant's pilot may see the explanation.
-    String ask = "{\"reference\":\"" + denied.header("X-Spike-Request-Id") + "\"}";
-    assertThat(caller.post(WHY, ask).status()).isEqualTo(401);
+    String request = "{\"reference\":\"" + denied.header("X-Spike-Request-Id") + "\"}";
+    assertThat(caller.post(WHY, request).status()).isEqualTo(401);
     put(cluster, "tenants/why/x");
-    assertThat(cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/why").post(WHY, ask).status())
+    assertThat(cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/why").post(WHY, request).status())
         .isEqualTo(404);
   }
 
@@ -248,9 +248,9 @@ class ReportRoutesIT {
 
   private static List<SimulateAnswer.Effect> effects(TestCluster cluster, String change) {
     try {
-      Answer answer = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate", change);
-      assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-      return SimulateCodecs.ANSWER.decode(answer.body().getBytes(UTF_8)).effects();
+      Answer response = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate", change);
+      assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+      return SimulateCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).effects();
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

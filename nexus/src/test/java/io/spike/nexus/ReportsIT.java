@@ -30,22 +30,22 @@ class ReportsIT {
   @Test
   void everyNodeReportsWholeCluster(TestCluster cluster) throws Exception {
     for (int node : new int[]{cluster.leader(), cluster.follower()}) {
-      TestCluster.await("the leader has checked all Keepers", () -> keepersHold(cluster, node));
-      ClusterAnswer answer = report(cluster, node);
+      TestCluster.await("the leader has checked all Keepers", () -> allKeepersHoldShards(cluster, node));
+      ClusterAnswer response = report(cluster, node);
 
-      assertThat(answer.initialized()).isTrue();
-      assertThat(answer.clusterId()).matches("[0-9a-f]{32}");
-      assertThat(answer.leader()).isEqualTo("nexus-" + (cluster.leader() + 1));
-      assertThat(answer.nodes()).extracting(ClusterNode::name).containsExactly("nexus-1", "nexus-2", "nexus-3");
-      assertThat(answer.nodes()).extracting(ClusterNode::seal).containsOnly(SealState.UNSEALED);
-      assertThat(answer.nodes()).extracting(ClusterNode::role)
+      assertThat(response.initialized()).isTrue();
+      assertThat(response.clusterId()).matches("[0-9a-f]{32}");
+      assertThat(response.leader()).isEqualTo("nexus-" + (cluster.leader() + 1));
+      assertThat(response.nodes()).extracting(ClusterNode::name).containsExactly("nexus-1", "nexus-2", "nexus-3");
+      assertThat(response.nodes()).extracting(ClusterNode::seal).containsOnly(SealState.UNSEALED);
+      assertThat(response.nodes()).extracting(ClusterNode::role)
           .containsExactlyInAnyOrder(NodeRole.LEADER, NodeRole.FOLLOWER, NodeRole.FOLLOWER);
-      assertThat(answer.nodes()).extracting(ClusterNode::reason).containsOnlyNulls();
-      assertThat(answer.nodes().get(0).address()).isEqualTo("https://127.0.0.1:" + cluster.port(0));
+      assertThat(response.nodes()).extracting(ClusterNode::reason).containsOnlyNulls();
+      assertThat(response.nodes().get(0).address()).isEqualTo("https://127.0.0.1:" + cluster.port(0));
     }
   }
 
-  private static boolean keepersHold(TestCluster cluster, int node) {
+  private static boolean allKeepersHoldShards(TestCluster cluster, int node) {
     try {
       return report(cluster, node).keepers().stream().map(ClusterKeeper::state)
           .allMatch(state -> state == KeeperState.HOLDS_SHARD);
@@ -55,9 +55,9 @@ class ReportsIT {
   }
 
   private static ClusterAnswer report(TestCluster cluster, int node) throws Exception {
-    Answer answer = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster");
-    assertThat(answer.status()).isEqualTo(200);
-    return ClusterCodecs.CLUSTER_ANSWER.decode(answer.body().getBytes(StandardCharsets.UTF_8));
+    Answer response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster");
+    assertThat(response.status()).isEqualTo(200);
+    return ClusterCodecs.CLUSTER_ANSWER.decode(response.body().getBytes(StandardCharsets.UTF_8));
   }
 
   @Test
@@ -75,15 +75,15 @@ class ReportsIT {
   void plainPortServesOnlyProbes(TestCluster cluster) throws Exception {
     int port = cluster.node(cluster.follower()).healthPort().orElseThrow();
 
-    assertThat(plain(port, "/ready")).isEqualTo(200);
-    assertThat(plain(port, "/health")).isEqualTo(429);
-    assertThat(plain(port, "/v1/store/secrets")).isEqualTo(404);
+    assertThat(probeStatus(port, "/ready")).isEqualTo(200);
+    assertThat(probeStatus(port, "/health")).isEqualTo(429);
+    assertThat(probeStatus(port, "/v1/store/secrets")).isEqualTo(404);
   }
 
   @Test
   void metricsReportNodeAndKeeperState(TestCluster cluster) throws Exception {
     int leader = cluster.leader();
-    TestCluster.await("the leader has checked all Keepers", () -> keepersHold(cluster, leader));
+    TestCluster.await("the leader has checked all Keepers", () -> allKeepersHoldShards(cluster, leader));
     int port = cluster.node(leader).healthPort().orElseThrow();
     HttpURLConnection connection = open(port, "/metrics");
     String text = new String(connection.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -154,7 +154,7 @@ class ReportsIT {
     return (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
   }
 
-  private static int plain(int port, String path) throws Exception {
+  private static int probeStatus(int port, String path) throws Exception {
     return open(port, path).getResponseCode();
   }
 }

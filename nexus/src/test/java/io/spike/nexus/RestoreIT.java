@@ -49,21 +49,21 @@ class RestoreIT {
       assertThat(live.header("X-Spike-Message")).contains("nothing to restore");
 
       loseAllKeys(cluster);
-      int through = cluster.follower();
-      TestCluster.await("the node names the remedy", () -> cluster.node(through).state().reason()
+      int entryNode = cluster.follower();
+      TestCluster.await("the node names the remedy", () -> cluster.node(entryNode).state().reason()
           .equals("0 of 3 Keepers hold a shard and 2 are needed; unless another node is still unsealed,"
               + " run 'spike operator restore' with the recovery shards"));
-      assertWrongShardsAreNamed(cluster, through, shards);
+      assertWrongShardsAreNamed(cluster, entryNode, shards);
       int old = cluster.leader();
       assertThat(restore(cluster, old, 1, shards.get(0)).body())
           .isEqualTo("{\"collected\":1,\"remaining\":1,\"restored\":false}");
-      assertThat(restore(cluster, through, 1, shards.get(0)).body()).isEqualTo(
+      assertThat(restore(cluster, entryNode, 1, shards.get(0)).body()).isEqualTo(
           "{\"collected\":1,\"remaining\":1,\"restored\":false,\"note\":\"shard 1 was already submitted\"}");
-      assertThat(cluster.client(through, TestCluster.SUPERUSER).get("/v1/cluster").body())
+      assertThat(cluster.client(entryNode, TestCluster.SUPERUSER).get("/v1/cluster").body())
           .contains("restoring: 1 recovery shards submitted, 1 more needed");
 
       cluster.stop(old);
-      int untouched = IntStream.range(0, 3).filter(node -> node != old && node != through).findFirst().orElseThrow();
+      int untouched = IntStream.range(0, 3).filter(node -> node != old && node != entryNode).findFirst().orElseThrow();
       assertThat(restore(cluster, untouched, 3, shards.get(2)).body()).as("no shard came through this node before")
           .startsWith("{\"collected\":1,\"remaining\":1,\"restored\":false,\"note\":\"the leader changed, so");
       cluster.startAgain(old);
@@ -71,13 +71,13 @@ class RestoreIT {
           .isEqualTo("{\"collected\":2,\"remaining\":0,\"restored\":true}");
 
       cluster.awaitServing();
-      assertThat(cluster.client(through, TestCluster.SUPERUSER)
+      assertThat(cluster.client(entryNode, TestCluster.SUPERUSER)
           .post(SECRETS + "?action=get", "{\"path\":\"db/creds\"}").body()).isEqualTo("{\"data\":{\"v\":\"x\"}}");
       TestCluster.await("all Keepers hold their shard again", () -> cluster.node(cluster.leader()).state().facts()
           .keepers().equals(List.of(KeeperState.HOLDS_SHARD, KeeperState.HOLDS_SHARD, KeeperState.HOLDS_SHARD)));
-      String givers = "\"reason\":\"shard 2 by " + RESTORER + "/2, shard 3 by " + RESTORER + "/3\"";
+      String submitters = "\"reason\":\"shard 2 by " + RESTORER + "/2, shard 3 by " + RESTORER + "/3\"";
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"Unsealed\"}").body())
-          .containsOnlyOnce("\"kind\":\"Unsealed\"").contains("from recovery shards", givers);
+          .containsOnlyOnce("\"kind\":\"Unsealed\"").contains("from recovery shards", submitters);
       assertThat(recover(cluster, old)).usingRecursiveComparison().isEqualTo(shards);
     }
   }
@@ -89,8 +89,8 @@ class RestoreIT {
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/seal", "{}").status()).isEqualTo(200);
       assertThat(cluster.client(0, RECOVERER).post(RECOVER, "{}").status()).isEqualTo(503);
       assertThat(restore(cluster, 0, 2, shards.get(1)).status()).isEqualTo(200);
-      for (String act : List.of("unseal", "seal")) {
-        assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/" + act, "{}").status()).isEqualTo(200);
+      for (String action : List.of("unseal", "seal")) {
+        assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/" + action, "{}").status()).isEqualTo(200);
       }
       for (int i = 0; i < 3; i++) {
         cluster.stopKeeper(i);
@@ -113,18 +113,18 @@ class RestoreIT {
   void recoverAndRestoreRejectOtherRolesAndBadRequests() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT", "5"))) {
       for (String id : List.of(TestCluster.SUPERUSER, TestCluster.STRANGER, RESTORER)) {
-        assertAnswer(cluster.client(0, id).post(RECOVER, "{}"), 401,
+        assertResponse(cluster.client(0, id).post(RECOVER, "{}"), 401,
             "{\"shards\":null,\"err\":\"access_unauthorized\"}");
       }
       String failed = "{\"collected\":0,\"remaining\":0,\"restored\":false,\"err\":\"";
       for (String id : List.of(TestCluster.SUPERUSER, TestCluster.STRANGER, RECOVERER)) {
-        assertAnswer(cluster.client(0, id).post(RESTORE, "{}"), 401, failed + "access_unauthorized\"}");
+        assertResponse(cluster.client(0, id).post(RESTORE, "{}"), 401, failed + "access_unauthorized\"}");
       }
-      assertAnswer(cluster.client(0, RECOVERER).post(RECOVER, ""), 400,
+      assertResponse(cluster.client(0, RECOVERER).post(RECOVER, ""), 400,
           "{\"shards\":null,\"err\":\"api_bad_request\"}");
       for (String body : List.of("", "{}", "{\"id\":1}", "{\"id\":1,\"shard\":[0]}", "{\"id\":0,\"shard\":[1]}",
           "{\"id\":6,\"shard\":[1]}", "{\"id\":\"1\",\"shard\":[1]}", "{\"id\":1,\"shard\":[256]}")) {
-        assertAnswer(cluster.client(0, RESTORER).post(RESTORE, body), 400, failed + "api_bad_request\"}");
+        assertResponse(cluster.client(0, RESTORER).post(RESTORE, body), 400, failed + "api_bad_request\"}");
       }
       assertThat(restore(cluster, 0, 6, new byte[]{1}).header("X-Spike-Message")).isEqualTo("id must be from 1 to 5");
     }
@@ -157,19 +157,19 @@ class RestoreIT {
     }
   }
 
-  private static void assertAnswer(Answer answer, int status, String body) {
-    assertThat(answer.status()).isEqualTo(status);
-    assertThat(answer.body()).isEqualTo(body);
+  private static void assertResponse(Answer response, int status, String body) {
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.body()).isEqualTo(body);
   }
 
   private static List<byte[]> recover(TestCluster cluster, int node) throws Exception {
-    Answer answer = cluster.client(node, RECOVERER).post(RECOVER, "{}");
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.body()).matches("\\{\"shards\":\\{\"1\":\\[(\\d+,){31}\\d+],\"2\":\\[(\\d+,){31}\\d+],"
+    Answer response = cluster.client(node, RECOVERER).post(RECOVER, "{}");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.body()).matches("\\{\"shards\":\\{\"1\":\\[(\\d+,){31}\\d+],\"2\":\\[(\\d+,){31}\\d+],"
         + "\"3\":\\[(\\d+,){31}\\d+]}}");
     assertThat(cluster.client(node, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"RecoveryShardsGiven\"}")
         .body()).contains("root epoch 1", RECOVERER);
-    RecoverAnswer recovered = OperatorCodecs.RECOVER_ANSWER.decode(answer.body().getBytes(UTF_8));
+    RecoverAnswer recovered = OperatorCodecs.RECOVER_ANSWER.decode(response.body().getBytes(UTF_8));
     return List.copyOf(Objects.requireNonNull(recovered.shards()).values());
   }
 

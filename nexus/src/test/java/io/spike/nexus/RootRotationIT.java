@@ -55,14 +55,14 @@ class RootRotationIT {
       assertThat(second.status()).isEqualTo(409);
       assertThat(second.header("X-Spike-Message")).contains("rotation to epoch 2 is already in progress");
       assertThat(rotate(cluster, true).header("X-Spike-Message")).contains("has not finished yet");
-      TestCluster.await("two Keepers hold shards of both epochs", () -> holds(keepers, 1, 1) && holds(keepers, 1, 2)
-          && holds(keepers, 2, 1) && holds(keepers, 2, 2));
+      TestCluster.await("two Keepers hold shards of both epochs", () -> holdsShard(keepers, 1, 1) && holdsShard(keepers, 1, 2)
+          && holdsShard(keepers, 2, 1) && holdsShard(keepers, 2, 2));
       loseNodesAndKeeper(cluster, 2);
       assertThat(get(cluster, "tenants/pepsi/db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
 
       TestCluster.await("the rotation waits for recovery shards",
           () -> status(cluster).contains("\"rotation\":\"waiting for 'spike operator recover'"));
-      assertThat(holds(keepers, 3, 1)).as("the old shard stays until the rotation is closed").isTrue();
+      assertThat(holdsShard(keepers, 3, 1)).as("the old shard stays until the rotation is closed").isTrue();
       loseNodesAndKeeper(cluster, 0);
       assertThat(status(cluster)).contains("\"rootKey\":{\"epoch\":2,\"recovery\":1,\"rotation\":");
       put(cluster, "tenants/coke/db", 2);
@@ -70,7 +70,7 @@ class RootRotationIT {
       List<byte[]> fresh = recover(cluster);
       TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
       TestCluster.await("no Keeper holds an old shard",
-          () -> !holds(keepers, 1, 1) && !holds(keepers, 2, 1) && !holds(keepers, 3, 1));
+          () -> !holdsShard(keepers, 1, 1) && !holdsShard(keepers, 2, 1) && !holdsShard(keepers, 3, 1));
       assertThat(status(cluster)).contains("\"rootKey\":{\"epoch\":2,\"recovery\":2}");
       loseNodesAndKeeper(cluster, 1);
       assertThat(get(cluster, "tenants/coke/db")).isEqualTo("{\"data\":{\"v\":\"2\"}}");
@@ -111,22 +111,22 @@ class RootRotationIT {
   @Test
   void rotationUnderLoadFailsNoRequest() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      AtomicBoolean over = new AtomicBoolean();
+      AtomicBoolean finished = new AtomicBoolean();
       Tally tally = new Tally();
       List<Future<?>> running = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         int worker = i;
         running.add(threads.submit(() -> {
-          for (int n = 0; !over.get(); n++) {
+          for (int n = 0; !finished.get(); n++) {
             String path = "tenants/t" + n % 7 + "/w" + worker;
             String value = "{\"v\":\"" + n + "\"}";
             String put = "{\"path\":\"" + path + "\",\"values\":" + value + "}";
             String get = "{\"path\":\"" + path + "\"}";
-            String got = "{\"data\":" + value + "}";
+            String expected = "{\"data\":" + value + "}";
             RawHttps one = cluster.client(worker, TestCluster.SUPERUSER);
             RawHttps another = cluster.client((worker + 1) % 3, TestCluster.SUPERUSER);
-            tally.count(() -> one.post(SECRETS, put), answer -> answer.status() == 200);
-            tally.count(() -> another.post(SECRETS + "?action=get", get), answer -> answer.body().equals(got));
+            tally.count(() -> one.post(SECRETS, put), response -> response.status() == 200);
+            tally.count(() -> another.post(SECRETS + "?action=get", get), response -> response.body().equals(expected));
           }
         }));
       }
@@ -134,7 +134,7 @@ class RootRotationIT {
         assertThat(rotate(cluster, true).body()).contains("\"epoch\":" + epoch);
         TestCluster.await("the rotation is closed", () -> !status(cluster).contains("rotation"));
       }
-      over.set(true);
+      finished.set(true);
       for (Future<?> worker : running) {
         worker.get();
       }
@@ -154,20 +154,20 @@ class RootRotationIT {
   void retriedRequestRotatesOnce() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       String root = "{\"key\":\"root\"}";
-      assertThat(repeated(cluster, "r1", root)).contains("{\"epoch\":2,");
+      assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
       TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
-      assertThat(repeated(cluster, "r1", root)).contains("{\"epoch\":2,");
+      assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
       Answer another = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE,
           "{\"key\":\"root\",\"dropOldRecovery\":true}", "X-Spike-Request-Id: r1");
       assertThat(another.status()).isEqualTo(409);
-      assertThat(repeated(cluster, "r2", "{\"key\":\"root\",\"dropOldRecovery\":true}")).isEqualTo("{\"epoch\":2}");
-      assertThat(repeated(cluster, "r1", root)).isEqualTo("{\"epoch\":2}");
-      assertThat(repeated(cluster, "r3", "{\"key\":\"tenant\"}")).contains("{\"epoch\":2,");
+      assertThat(sendTwice(cluster, "r2", "{\"key\":\"root\",\"dropOldRecovery\":true}")).isEqualTo("{\"epoch\":2}");
+      assertThat(sendTwice(cluster, "r1", root)).isEqualTo("{\"epoch\":2}");
+      assertThat(sendTwice(cluster, "r3", "{\"key\":\"tenant\"}")).contains("{\"epoch\":2,");
     }
   }
 
   /** Sends the same request ID twice, asserts that the responses match, and returns the first. */
-  private static String repeated(TestCluster cluster, String id, String body) throws IOException {
+  private static String sendTwice(TestCluster cluster, String id, String body) throws IOException {
     Answer first = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, body, "X-Spike-Request-Id: " + id);
     assertThat(first.status()).as(first.toString()).isEqualTo(200);
     Answer again = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, body, "X-Spike-Request-Id: " + id);
@@ -227,7 +227,7 @@ class RootRotationIT {
     cluster.awaitServing();
   }
 
-  private static boolean holds(KeeperClient keepers, int index, int epoch) {
+  private static boolean holdsShard(KeeperClient keepers, int index, int epoch) {
     try {
       Optional<SecretBytes> shard = keepers.shard(index, epoch);
       shard.ifPresent(SecretBytes::close);
@@ -239,8 +239,8 @@ class RootRotationIT {
     }
   }
 
-  private static Answer rotate(TestCluster cluster, boolean drops) throws IOException {
-    return post(cluster, ROTATE, "{\"key\":\"root\",\"dropOldRecovery\":" + drops + "}");
+  private static Answer rotate(TestCluster cluster, boolean dropOldRecovery) throws IOException {
+    return post(cluster, ROTATE, "{\"key\":\"root\",\"dropOldRecovery\":" + dropOldRecovery + "}");
   }
 
   private static void put(TestCluster cluster, String path, int value) throws IOException {
@@ -265,9 +265,9 @@ class RootRotationIT {
   }
 
   private static List<byte[]> recover(TestCluster cluster) throws Exception {
-    Answer answer = cluster.client(0, RECOVERER).post("/v1/operator/recover", "{}");
-    assertThat(answer.status()).isEqualTo(200);
-    RecoverAnswer recovered = OperatorCodecs.RECOVER_ANSWER.decode(answer.body().getBytes(UTF_8));
+    Answer response = cluster.client(0, RECOVERER).post("/v1/operator/recover", "{}");
+    assertThat(response.status()).isEqualTo(200);
+    RecoverAnswer recovered = OperatorCodecs.RECOVER_ANSWER.decode(response.body().getBytes(UTF_8));
     return List.copyOf(Objects.requireNonNull(recovered.shards()).values());
   }
 

@@ -35,17 +35,17 @@ class ScopeIT {
     allowed(superuser.post(SECRETS, "{\"path\":\"db/scope\"" + VALUES));
   }
 
-  private static Answer allowed(Answer answer) {
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer;
+  private static Answer allowed(Answer response) {
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return response;
   }
 
-  private static void denied(Answer answer) {
-    assertThat(answer.status()).isEqualTo(401);
+  private static void denied(Answer response) {
+    assertThat(response.status()).isEqualTo(401);
   }
 
-  private static long sequence(Answer answer) {
-    return Long.parseLong(answer.header("X-Spike-Position").substring(2));
+  private static long sequence(Answer response) {
+    return Long.parseLong(response.header("X-Spike-Position").substring(2));
   }
 
   @Test
@@ -73,11 +73,11 @@ class ScopeIT {
   @ValueSource(strings = {"../scoped-2/inside", "../../tenants/scoped-2/inside", "db/../../scoped-2/inside",
       "%2e%2e/scoped-2/inside", "..%2fscoped-2%2finside", "%2e%2e%2fscoped-2%2finside", "%252e%252e/scoped-2/inside",
       "..%5cscoped-2%5cinside"})
-  void pathTraversalDoesNotEscapeTenant(String way) throws Exception {
+  void pathTraversalDoesNotEscapeTenant(String traversal) throws Exception {
     String other = "{\"path\":\"tenants/scoped-2/inside\"";
     allowed(superuser.post(SECRETS, other + ",\"values\":{\"v\":\"of scoped-2\"}}"));
-    String own = "{\"path\":\"tenants/scoped/" + way + "\"";
-    String vault = "/v1/secret/data/" + way;
+    String own = "{\"path\":\"tenants/scoped/" + traversal + "\"";
+    String vault = "/v1/secret/data/" + traversal;
     String namespace = "X-Vault-Namespace: scoped";
 
     assertThat(pilot.post(SECRETS + "?action=get", own + "}").body()).doesNotContain("of scoped-2");
@@ -108,19 +108,19 @@ class ScopeIT {
     assertThat(cluster.client(1, SCOPE + "scoped-2").post(POLICIES + "?action=get", "{\"id\":\"own\"}").status())
         .isEqualTo(404);
 
-    String ask = "{\"spiffeid\":\"" + app + "\",\"path\":\"tenants/scoped/granted\",\"action\":\"read\"}";
-    assertThat(allowed(auditor.post("/v1/acl/explain", ask)).body()).contains("\"allowed\":true", "\"name\":\"own\"");
+    String explainRequest = "{\"spiffeid\":\"" + app + "\",\"path\":\"tenants/scoped/granted\",\"action\":\"read\"}";
+    assertThat(allowed(auditor.post("/v1/acl/explain", explainRequest)).body()).contains("\"allowed\":true", "\"name\":\"own\"");
     allowed(superuser.post(POLICIES, "{\"name\":\"elsewhere\",\"spiffeidPattern\":\"^" + app
         + "$\",\"pathPattern\":\"^tenants/scoped-2/granted$\",\"permissions\":[\"read\"]}"));
-    String nearly = ask.replace("/granted", "/other");
-    assertThat(allowed(superuser.post("/v1/acl/explain", nearly)).body()).contains("\"name\":\"elsewhere\"",
+    String nearMiss = explainRequest.replace("/granted", "/other");
+    assertThat(allowed(superuser.post("/v1/acl/explain", nearMiss)).body()).contains("\"name\":\"elsewhere\"",
         "\"name\":\"own\"");
-    assertThat(allowed(auditor.post("/v1/acl/explain", nearly)).body())
+    assertThat(allowed(auditor.post("/v1/acl/explain", nearMiss)).body())
         .contains("\"allowed\":false", "\"name\":\"own\"")
         .doesNotContain("elsewhere");
     allowed(superuser.post(POLICIES + "?action=delete", "{\"id\":\"elsewhere\"}"));
-    denied(auditor.post("/v1/acl/explain", ask.replace("tenants/scoped/", "tenants/scoped-2/")));
-    denied(pilot.post("/v1/acl/explain", ask.replace("tenants/scoped/", "")));
+    denied(auditor.post("/v1/acl/explain", explainRequest.replace("tenants/scoped/", "tenants/scoped-2/")));
+    denied(pilot.post("/v1/acl/explain", explainRequest.replace("tenants/scoped/", "")));
 
     allowed(pilot.post(POLICIES + "?action=delete", "{\"id\":\"own\"}"));
     denied(workload.post(get, "{\"path\":\"tenants/scoped/granted\"}"));
@@ -144,9 +144,9 @@ class ScopeIT {
     assertThat(allowed(superuser.post(lint, own)).body()).isEqualTo(findings);
     assertThat(allowed(superuser.post(lint, "{}")).body()).contains("lint system").doesNotContain("lint none");
 
-    String asked = "{\"tenant\":\"scoped\",\"policies\":[" + policy("asked", "^scope-linted/db$") + "]}";
-    for (RawHttps who : new RawHttps[]{pilot, superuser}) {
-      assertThat(allowed(who.post(lint, asked)).body())
+    String lintRequest = "{\"tenant\":\"scoped\",\"policies\":[" + policy("asked", "^scope-linted/db$") + "]}";
+    for (RawHttps client : new RawHttps[]{pilot, superuser}) {
+      assertThat(allowed(client.post(lint, lintRequest)).body())
           .contains("policy lint inner already grants everything that this policy grants");
     }
     denied(auditor.post(lint, "{}"));
@@ -179,15 +179,15 @@ class ScopeIT {
     denied(auditor.post(POLICIES + "?action=list", "{}"));
     denied(auditor.post(SECRETS, "{\"path\":\"tenants/scoped/audited\"" + VALUES));
 
-    for (RawHttps who : new RawHttps[]{auditor, pilot}) {
+    for (RawHttps client : new RawHttps[]{auditor, pilot}) {
       LogAnswer log = LogCodecs.ANSWER
           .decode(
-              allowed(who.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}")).body().getBytes(UTF_8));
+              allowed(client.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}")).body().getBytes(UTF_8));
       assertThat(log.entries()).extracting(LogEntry::tenantName).isNotEmpty().containsOnly("scoped");
       assertThat(log.next()).isEqualTo(other + 1);
-      allowed(who.post("/v1/audit/prove", "{\"sequence\":" + own + "}"));
-      denied(who.post("/v1/audit/prove", "{\"sequence\":" + other + "}"));
-      denied(who.post("/v1/audit/prove", "{\"sequence\":1}"));
+      allowed(client.post("/v1/audit/prove", "{\"sequence\":" + own + "}"));
+      denied(client.post("/v1/audit/prove", "{\"sequence\":" + other + "}"));
+      denied(client.post("/v1/audit/prove", "{\"sequence\":1}"));
     }
   }
 

@@ -50,25 +50,25 @@ class SecondApiIT {
   private static final String SPIKE = "/v1/store/secrets";
 
   /** The number of requests that a node processes concurrently. */
-  private static final int AT_ONCE = 512;
+  private static final int MAX_CONCURRENT_REQUESTS = 512;
   /** The number of maximum-size bodies that a node admits concurrently. */
   private static final int LARGE_BODIES = 32;
 
   private final List<String> denied = new CopyOnWriteArrayList<>();
-  private final List<AuditLine> told = new CopyOnWriteArrayList<>();
-  private volatile Consumer<AuditLine> telling = told::add;
+  private final List<AuditLine> auditLines = new CopyOnWriteArrayList<>();
+  private volatile Consumer<AuditLine> auditListener = auditLines::add;
   /** New reads block until this completes. */
-  private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<Void> readGate = CompletableFuture.completedFuture(null);
   private final AtomicInteger reads = new AtomicInteger();
   private MtlsServer server;
   private RawHttps superuser;
-  private RawHttps stranger;
+  private RawHttps outsider;
 
   @BeforeEach
   void serve(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     Reader reader = new Reader(node.store(), deadline -> {
-      CompletableFuture<Void> held = hold;
+      CompletableFuture<Void> held = readGate;
       reads.incrementAndGet();
       return held.thenCompose(_ -> node.raft().confirmRead(deadline));
     }, Instant::now);
@@ -80,13 +80,13 @@ class SecondApiIT {
     Router router = new Router(List.of(kv, node.spike()), kv::authenticate,
         new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant),
         new Audit((denial, _, _) -> denied.add(denial.access().resource()), _ -> {}),
-        line -> telling.accept(line), node.state(),
+        line -> auditListener.accept(line), node.state(),
         reader::confirm);
     server = MtlsServer
         .start(MtlsServer.Settings.of("faces", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             cluster.identity("spiffe://spike.ist/spike/nexus/1"), _ -> true, Limits.MAX_BODY_BYTES), router);
     superuser = new RawHttps(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus, server.port());
-    stranger = new RawHttps(cluster.identity(TestCluster.STRANGER), cluster.roles::isNexus, server.port());
+    outsider = new RawHttps(cluster.identity(TestCluster.STRANGER), cluster.roles::isNexus, server.port());
   }
 
   @AfterEach
@@ -120,28 +120,28 @@ class SecondApiIT {
     assertThat(superuser.text("PATCH", DATA + "nothing", "").status()).isEqualTo(405);
     assertThat(superuser.text("GET", "/v1/kv/elsewhere", "").status()).isEqualTo(404);
     assertThat(superuser.text("GET", DATA + "%zz", "").status()).isEqualTo(400);
-    Answer spikes = superuser.text("GET", "/v1/other", "");
-    assertThat(spikes.status()).isEqualTo(400);
-    assertThat(spikes.body()).isEqualTo("{\"err\":\"api_bad_request\"}");
+    Answer spikeResponse = superuser.text("GET", "/v1/other", "");
+    assertThat(spikeResponse.status()).isEqualTo(400);
+    assertThat(spikeResponse.body()).isEqualTo("{\"err\":\"api_bad_request\"}");
   }
 
   @Test
   void secondApiAuthorizesItsCallerAndRecordsDenials() throws Exception {
     assertThat(superuser.text("PUT", DATA + "guarded", "{}").status()).isEqualTo(200);
-    Answer no = stranger.text("GET", DATA + "guarded", "");
-    assertThat(no.status()).isEqualTo(403);
-    assertThat(no.body()).isEqualTo("{\"errors\":[\"permission denied\"]}");
+    Answer forbidden = outsider.text("GET", DATA + "guarded", "");
+    assertThat(forbidden.status()).isEqualTo(403);
+    assertThat(forbidden.body()).isEqualTo("{\"errors\":[\"permission denied\"]}");
     assertThat(denied).containsExactly("guarded");
-    assertThat(stranger.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.2").body())
+    assertThat(outsider.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.2").body())
         .isEqualTo("{\"errors\":[\"bad token\"]}");
-    assertThat(stranger.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.1").status()).isEqualTo(200);
-    TestCluster.await("the read is in the audit stream", () -> told.stream().anyMatch(line -> line.action().equals("secret get")
+    assertThat(outsider.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.1").status()).isEqualTo(200);
+    TestCluster.await("the read is in the audit stream", () -> auditLines.stream().anyMatch(line -> line.action().equals("secret get")
         && line.user().equals(TestCluster.SUPERUSER) && line.resource().equals("guarded")));
   }
 
   @Test
   void requestEndingInErrorReleasesItsAdmission() throws Exception {
-    telling = _ -> {
+    auditListener = _ -> {
       throw new StackOverflowError();
     };
     byte[] large = ("DELETE " + DATA + "none HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + Limits.MAX_BODY_BYTES
@@ -166,16 +166,16 @@ class SecondApiIT {
         AutoCloseable _ = () -> end.complete(null)) {
       // Opens the connection that all requests share.
       assertThat(client.send(read("held"), BodyHandlers.ofString()).statusCode()).isEqualTo(200);
-      hold = end;
+      readGate = end;
       reads.set(0);
       List<CompletableFuture<HttpResponse<String>>> held = new ArrayList<>();
-      for (int i = 0; i < AT_ONCE + 200; i++) {
+      for (int i = 0; i < MAX_CONCURRENT_REQUESTS + 200; i++) {
         held.add(client.sendAsync(read("held"), BodyHandlers.ofString()));
       }
-      TestCluster.await("the tenant has reached its concurrency limit", () -> reads.get() >= AT_ONCE);
-      hold = CompletableFuture.completedFuture(null);
+      TestCluster.await("the tenant has reached its concurrency limit", () -> reads.get() >= MAX_CONCURRENT_REQUESTS);
+      readGate = CompletableFuture.completedFuture(null);
       assertThat(client.send(read("served"), BodyHandlers.ofString()).statusCode()).isEqualTo(200);
-      assertThat(held).filteredOn(answer -> !answer.isDone()).hasSizeGreaterThanOrEqualTo(AT_ONCE);
+      assertThat(held).filteredOn(response -> !response.isDone()).hasSizeGreaterThanOrEqualTo(MAX_CONCURRENT_REQUESTS);
     }
   }
 
@@ -191,7 +191,7 @@ class SecondApiIT {
           .DELETE().timeout(TestCluster.TIMEOUT).build();
       assertThat(client.send(delete, BodyHandlers.ofString()).statusCode()).isEqualTo(403);
       int before = reads.get();
-      hold = end;
+      readGate = end;
       List<CompletableFuture<HttpResponse<String>>> held = new ArrayList<>();
       for (int i = 0; i < more; i++) {
         held.add(client.sendAsync(delete, BodyHandlers.ofString()));
@@ -214,12 +214,12 @@ class SecondApiIT {
         .sslParameters(Tls.parameters()).build()) {
       List<String> connections = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
-        HttpResponse<String> answer = client.send(
+        HttpResponse<String> response = client.send(
             HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + "/v1/other"))
                 .POST(BodyPublishers.ofByteArray(new byte[3 << 20])).timeout(TestCluster.TIMEOUT).build(),
             BodyHandlers.ofString());
-        assertThat(answer.body()).isEqualTo("{\"err\":\"api_bad_request\"}");
-        connections.add(answer.connectionLabel().orElseThrow());
+        assertThat(response.body()).isEqualTo("{\"err\":\"api_bad_request\"}");
+        connections.add(response.connectionLabel().orElseThrow());
       }
       assertThat(connections).containsOnly(connections.getFirst());
     }

@@ -60,7 +60,7 @@ class SecretContractIT {
     SPIKE, NATIVE, VAULT
   }
 
-  enum Place {
+  enum Target {
     LEADER, FOLLOWER_IN_TENANT
   }
 
@@ -73,7 +73,7 @@ class SecretContractIT {
 
   static Stream<Arguments> everywhere() {
     return Arrays.stream(Api.values())
-        .flatMap(api -> Arrays.stream(Place.values()).map(place -> Arguments.of(api, place)));
+        .flatMap(api -> Arrays.stream(Target.values()).map(target -> Arguments.of(api, target)));
   }
 
   /** A new secret, addressed through one API on one node. JSON is written with single quotes. */
@@ -85,8 +85,8 @@ class SecretContractIT {
     private final String name = "contract/s" + NEXT.incrementAndGet();
     private final String path;
 
-    Secret(Api api, Place place) {
-      this(api, place == Place.LEADER ? cluster.leader() : cluster.follower(), place == Place.LEADER ? "" : "contract");
+    Secret(Api api, Target target) {
+      this(api, target == Target.LEADER ? cluster.leader() : cluster.follower(), target == Target.LEADER ? "" : "contract");
     }
 
     Secret(Api api, int node, String tenant) {
@@ -181,8 +181,8 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void versionsAreWrittenDeletedRestoredAndDestroyed(Api api, Place place) throws Exception {
-    Secret secret = new Secret(api, place);
+  void versionsAreWrittenDeletedRestoredAndDestroyed(Api api, Target target) throws Exception {
+    Secret secret = new Secret(api, target);
     assertThat(secret.get(0).status()).isEqualTo(404);
     ok(secret.put("first"));
     ok(secret.put("second"));
@@ -202,8 +202,8 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void casRequiredRefusesUnconditionalWritesAndPatches(Api api, Place place) throws Exception {
-    Secret secret = new Secret(api, place);
+  void casRequiredRefusesUnconditionalWritesAndPatches(Api api, Target target) throws Exception {
+    Secret secret = new Secret(api, target);
     ok(secret.put("first"));
     secret.configure("{'cas_required':true}");
     for (Answer refused : new Answer[]{secret.put("second"), secret.write(true, -1, "j")}) {
@@ -239,8 +239,8 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void changedMaxVersionsAppliesFromNextWrite(Api api, Place place) throws Exception {
-    Secret secret = new Secret(api, place);
+  void changedMaxVersionsAppliesFromNextWrite(Api api, Target target) throws Exception {
+    Secret secret = new Secret(api, target);
     secret.configure("{'max_versions':1}");
     ok(secret.put("1"));
     secret.configure("{'max_versions':3}");
@@ -256,8 +256,8 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void undeleteRestoresExpiredVersionWithNewLifetime(Api api, Place place) throws Exception {
-    Secret secret = new Secret(api, place);
+  void undeleteRestoresExpiredVersionWithNewLifetime(Api api, Target target) throws Exception {
+    Secret secret = new Secret(api, target);
     secret.putExpired();
     SecretDetails.Version expired = secret.details().versions().getFirst();
     assertThat(expired.restorable()).isTrue();
@@ -275,8 +275,8 @@ class SecretContractIT {
 
   @Test
   void casZeroMatchesExpiredVersionAndIsIdempotent() throws Exception {
-    Secret written = new Secret(Api.NATIVE, Place.FOLLOWER_IN_TENANT);
-    Secret restored = new Secret(Api.NATIVE, Place.FOLLOWER_IN_TENANT);
+    Secret written = new Secret(Api.NATIVE, Target.FOLLOWER_IN_TENANT);
+    Secret restored = new Secret(Api.NATIVE, Target.FOLLOWER_IN_TENANT);
     written.putExpired();
     restored.putExpired();
     assertThat(written.details().currentVersion()).isZero();
@@ -294,7 +294,7 @@ class SecretContractIT {
 
   @Test
   void retriedCasSucceedsAfterExpiredVersionIsPruned() throws Exception {
-    Secret secret = new Secret(Api.NATIVE, Place.FOLLOWER_IN_TENANT);
+    Secret secret = new Secret(Api.NATIVE, Target.FOLLOWER_IN_TENANT);
     secret.putExpired();
     secret.configure("{'max_versions':1}");
     String id = "X-Spike-Request-Id: contract-dropped";
@@ -309,7 +309,7 @@ class SecretContractIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void casZeroFailsIfExpiredVersionIsConcurrentlyRestored(boolean destroy) throws Exception {
-    Secret secret = new Secret(Api.VAULT, Place.LEADER);
+    Secret secret = new Secret(Api.VAULT, Target.LEADER);
     secret.putExpired();
     NexusNode node = cluster.node(cluster.leader());
     AtomicInteger proposals = new AtomicInteger();
@@ -335,7 +335,7 @@ class SecretContractIT {
 
   @Test
   void replacingExpiredVersionEmitsNoMetadataEvent() throws Exception {
-    Secret own = new Secret(Api.NATIVE, Place.LEADER);
+    Secret own = new Secret(Api.NATIVE, Target.LEADER);
     Secret byDefault = new Secret(Api.NATIVE, cluster.leader(), "contract-guard");
     own.putExpired();
     ok(byDefault.vault("POST", "config", "{'delete_version_after':'1ms'}"));
@@ -354,8 +354,8 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void nativeAndVaultApisShowSameMetadata(Api api, Place place) throws Exception {
-    Secret secret = new Secret(api, place);
+  void nativeAndVaultApisShowSameMetadata(Api api, Target target) throws Exception {
+    Secret secret = new Secret(api, target);
     secret.configure("{'custom_metadata':{'owner':'web'},'max_versions':4,'delete_version_after':'90m'}");
     assertThat(secret.details().versions()).as("metadata without a version").isEmpty();
     ok(secret.put("first"));
@@ -372,8 +372,8 @@ class SecretContractIT {
 
   @ParameterizedTest
   @EnumSource
-  void asOfReadUsesMetadataOfThatPosition(Place place) throws Exception {
-    Secret secret = new Secret(Api.NATIVE, place);
+  void asOfReadUsesMetadataOfThatPosition(Target target) throws Exception {
+    Secret secret = new Secret(Api.NATIVE, target);
     secret.configure("{'custom_metadata':{'owner':'old'},'delete_version_after':'1ms'}");
     String written = "X-Spike-As-Of: " + ok(secret.put("first")).header(POSITION);
     TestCluster.await("the version has expired", () -> status(secret) == 404);
@@ -396,8 +396,8 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void watchReportsMetadataAndExpiryOnRequest(Api api, Place place) throws Exception {
-    Secret secret = new Secret(api, place);
+  void watchReportsMetadataAndExpiryOnRequest(Api api, Target target) throws Exception {
+    Secret secret = new Secret(api, target);
     try (Lines all = secret.watch(ALL_KINDS); Lines released = secret.watch("")) {
       line(all);
       line(released);
@@ -417,7 +417,7 @@ class SecretContractIT {
 
   @Test
   void resumedWatchReportsMissedExpiry() throws Exception {
-    Secret own = new Secret(Api.NATIVE, Place.LEADER);
+    Secret own = new Secret(Api.NATIVE, Target.LEADER);
     Secret byDefault = new Secret(Api.NATIVE, cluster.leader(), "contract-resumed");
     own.configure("{'delete_version_after':'1ms'}");
     ok(byDefault.vault("POST", "config", "{'delete_version_after':'1ms'}"));
@@ -441,8 +441,8 @@ class SecretContractIT {
 
   @Test
   void watchHidesMetadataAndExpiryOfUnreadableSecret() throws Exception {
-    Secret hidden = new Secret(Api.NATIVE, Place.LEADER);
-    Secret shown = new Secret(Api.NATIVE, Place.LEADER);
+    Secret hidden = new Secret(Api.NATIVE, Target.LEADER);
+    Secret shown = new Secret(Api.NATIVE, Target.LEADER);
     String id = TestCluster.STRANGER + "/contract";
     String from = ok(shown.client.post("/v1/acl/policy", "{\"name\":\"contract\",\"spiffeidPattern\":\"^" + id
         + "$\",\"pathPattern\":\"^" + shown.path + "$\",\"permissions\":[\"read\"]}")).header(POSITION);
@@ -491,7 +491,7 @@ class SecretContractIT {
   @Test
   void watchReportsExpiryOfNewlyReadableSecret() throws Exception {
     String id = TestCluster.STRANGER + "/contract-granted";
-    Secret secret = new Secret(Api.NATIVE, Place.LEADER);
+    Secret secret = new Secret(Api.NATIVE, Target.LEADER);
     secret.configure("{'delete_version_after':'1h'}");
     ok(secret.put("first"));
     NexusNode node = cluster.node(cluster.leader());
@@ -574,7 +574,7 @@ class SecretContractIT {
 
   @Test
   void importIgnoresCasRequired() throws Exception {
-    Secret secret = new Secret(Api.NATIVE, Place.LEADER);
+    Secret secret = new Secret(Api.NATIVE, Target.LEADER);
     secret.configure("{'cas_required':true,'max_versions':1}");
     for (int version = 3; version <= 4; version++) {
       ok(secret.post("/v1/operator/import", ",'version':" + version

@@ -51,15 +51,15 @@ class SecretEditRoutesIT {
   }
 
   private String ok(String target, String body) throws Exception {
-    Answer answer = pilot.post(target, body.replace('\'', '"'));
-    assertThat(answer.status()).as(answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer.body().replace('"', '\'');
+    Answer response = pilot.post(target, body.replace('\'', '"'));
+    assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
+    return response.body().replace('"', '\'');
   }
 
   private void refused(String target, String body, int status, String message) throws Exception {
-    Answer answer = pilot.post(target, body.replace('\'', '"'));
-    assertThat(answer.status()).isEqualTo(status);
-    assertThat(answer.header("X-Spike-Message")).isEqualTo(message);
+    Answer response = pilot.post(target, body.replace('\'', '"'));
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.header("X-Spike-Message")).isEqualTo(message);
   }
 
   @Test
@@ -92,9 +92,9 @@ class SecretEditRoutesIT {
   void retriedPatchTakesEffectOnce() throws Exception {
     ok(WRITE, "{'path':'patch/again','values':{'a':'1'}}");
     for (int i = 0; i < 3; i++) {
-      Answer answer = pilot.post(WRITE, "{\"path\":\"patch/again\",\"patch\":true,\"values\":{\"b\":\"2\"}}",
+      Answer response = pilot.post(WRITE, "{\"path\":\"patch/again\",\"patch\":true,\"values\":{\"b\":\"2\"}}",
           "X-Spike-Request-Id: the-same-patch");
-      assertThat(answer.body()).startsWith("{\"version\":2,");
+      assertThat(response.body()).startsWith("{\"version\":2,");
     }
   }
 
@@ -148,9 +148,9 @@ class SecretEditRoutesIT {
     ok(WRITE, "{'path':'cas/a','cas':1,'values':{'v':'2'}}");
     for (String body : List.of("{'path':'cas/a','cas':1,'values':{'v':'lost'}}",
         "{'path':'cas/a','cas':1,'patch':true,'values':{'v':'lost'}}", "{'path':'cas/a','cas':0,'values':{}}")) {
-      Answer answer = pilot.post(WRITE, body.replace('\'', '"'));
-      assertThat(answer.status()).isEqualTo(409);
-      assertThat(answer.header("X-Spike-Current-Version")).isEqualTo("2");
+      Answer response = pilot.post(WRITE, body.replace('\'', '"'));
+      assertThat(response.status()).isEqualTo(409);
+      assertThat(response.header("X-Spike-Current-Version")).isEqualTo("2");
     }
     assertThat(ok(GET, "{'path':'cas/a'}")).contains("'v':'2'");
   }
@@ -163,9 +163,9 @@ class SecretEditRoutesIT {
         .isEqualTo("{'version':2,'lostKeys':['a'],'neighbours':[]}");
     assertThat(ok(WRITE, "{'path':'/lost/a/','values':{}}"))
         .startsWith("{'version':1,'lostKeys':[],'neighbours':['lost/a']");
-    Answer answer = pilot.post(GET, "{\"path\":\"lost/a/\"}");
-    assertThat(answer.status()).isEqualTo(404);
-    assertThat(answer.header("X-Spike-Neighbour")).isEqualTo("lost%2Fa");
+    Answer response = pilot.post(GET, "{\"path\":\"lost/a/\"}");
+    assertThat(response.status()).isEqualTo(404);
+    assertThat(response.header("X-Spike-Neighbour")).isEqualTo("lost%2Fa");
   }
 
   @Test
@@ -288,9 +288,9 @@ class SecretEditRoutesIT {
     ok(WRITE, "{'path':'cas/d','values':{'k':'1'}}");
     ok(WRITE, "{'path':'cas/d','values':{'k':'2'}}");
     for (String target : List.of(DELETE, UNDELETE, DESTROY)) {
-      Answer answer = pilot.post(target, "{\"path\":\"cas/d\",\"cas\":1}");
-      assertThat(answer.status()).isEqualTo(409);
-      assertThat(answer.header("X-Spike-Current-Version")).isEqualTo("2");
+      Answer response = pilot.post(target, "{\"path\":\"cas/d\",\"cas\":1}");
+      assertThat(response.status()).isEqualTo(409);
+      assertThat(response.header("X-Spike-Current-Version")).isEqualTo("2");
     }
     assertThat(ok(DELETE, "{'path':'cas/d','cas':2}")).isEqualTo("{'currentVersion':1}");
   }

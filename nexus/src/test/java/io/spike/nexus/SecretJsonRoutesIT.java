@@ -32,9 +32,9 @@ class SecretJsonRoutesIT {
   }
 
   private String ok(String target, String body, String... headers) throws Exception {
-    Answer answer = post(target, body, headers);
-    assertThat(answer.status()).as(answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer.body().replace('"', '\'');
+    Answer response = post(target, body, headers);
+    assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
+    return response.body().replace('"', '\'');
   }
 
   @Test

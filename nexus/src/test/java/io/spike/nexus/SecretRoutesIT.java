@@ -29,13 +29,13 @@ class SecretRoutesIT {
     leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
   }
 
-  private static void assertAnswer(Answer answer, int status, String body) {
-    assertThat(answer.body()).isEqualTo(body);
-    assertThat(answer.status()).isEqualTo(status);
+  private static void assertResponse(Answer response, int status, String body) {
+    assertThat(response.body()).isEqualTo(body);
+    assertThat(response.status()).isEqualTo(status);
   }
 
   private void put(String path, String value) throws Exception {
-    assertAnswer(follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}"), 200, "{}");
+    assertResponse(follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}"), 200, "{}");
   }
 
   private Answer get(String path, long version) throws Exception {
@@ -44,36 +44,36 @@ class SecretRoutesIT {
 
   @Test
   void putThroughFollowerIsImmediatelyReadable() throws Exception {
-    assertAnswer(follower.post(PUT, "{\"path\":\"a/b\",\"values\":{\"k\":\"v<\",\"j\":\"\"}}"), 200, "{}");
+    assertResponse(follower.post(PUT, "{\"path\":\"a/b\",\"values\":{\"k\":\"v<\",\"j\":\"\"}}"), 200, "{}");
 
-    assertAnswer(leader.post(GET, "{\"path\":\"a/b\",\"version\":0}"), 200,
+    assertResponse(leader.post(GET, "{\"path\":\"a/b\",\"version\":0}"), 200,
         "{\"data\":{\"j\":\"\",\"k\":\"v\\u003c\"}}");
-    assertAnswer(follower.post(GET, "{\"PATH\":\"a/b\",\"more\":1}"), 200,
+    assertResponse(follower.post(GET, "{\"PATH\":\"a/b\",\"more\":1}"), 200,
         "{\"data\":{\"j\":\"\",\"k\":\"v\\u003c\"}}");
   }
 
   @Test
   void responsesCarrySpikeAndExtensionHeaders(TestCluster cluster) throws Exception {
     int node = cluster.follower();
-    Answer answer = follower.post(PUT, "{\"path\":\"headers\",\"values\":{}}", "X-Spike-Request-Id: my id/1");
+    Answer response = follower.post(PUT, "{\"path\":\"headers\",\"values\":{}}", "X-Spike-Request-Id: my id/1");
 
-    assertThat(answer.header("Content-Type")).isEqualTo("application/json");
-    assertThat(answer.header("Cache-Control")).isEqualTo("no-store, no-cache, must-revalidate, private");
-    assertThat(answer.header("Pragma")).isEqualTo("no-cache");
-    assertThat(answer.header("Expires")).isEqualTo("0");
-    assertThat(answer.header("X-Spike-Request-Id")).isEqualTo("my id/1");
-    assertThat(answer.header("X-Spike-Position")).matches("1\\.[0-9]+");
-    assertThat(answer.header("X-Spike-Node")).isEqualTo("nexus-" + (node + 1));
-    assertThat(answer.header("X-Spike-Leader")).isEqualTo("https://127.0.0.1:" + cluster.port(cluster.leader()));
-    assertThat(answer.headers()).doesNotContainKey("server");
+    assertThat(response.header("Content-Type")).isEqualTo("application/json");
+    assertThat(response.header("Cache-Control")).isEqualTo("no-store, no-cache, must-revalidate, private");
+    assertThat(response.header("Pragma")).isEqualTo("no-cache");
+    assertThat(response.header("Expires")).isEqualTo("0");
+    assertThat(response.header("X-Spike-Request-Id")).isEqualTo("my id/1");
+    assertThat(response.header("X-Spike-Position")).matches("1\\.[0-9]+");
+    assertThat(response.header("X-Spike-Node")).isEqualTo("nexus-" + (node + 1));
+    assertThat(response.header("X-Spike-Leader")).isEqualTo("https://127.0.0.1:" + cluster.port(cluster.leader()));
+    assertThat(response.headers()).doesNotContainKey("server");
   }
 
   @Test
   void missingValuesReadAsNullAndEmptyAsEmpty() throws Exception {
-    assertAnswer(follower.post(PUT, "{\"path\":\"empty\"}"), 200, "{}");
-    assertAnswer(get("empty", 0), 200, "{\"data\":null}");
-    assertAnswer(follower.post(PUT, "{\"path\":\"empty\",\"values\":{}}"), 200, "{}");
-    assertAnswer(get("empty", 0), 200, "{\"data\":{}}");
+    assertResponse(follower.post(PUT, "{\"path\":\"empty\"}"), 200, "{}");
+    assertResponse(get("empty", 0), 200, "{\"data\":null}");
+    assertResponse(follower.post(PUT, "{\"path\":\"empty\",\"values\":{}}"), 200, "{}");
+    assertResponse(get("empty", 0), 200, "{\"data\":{}}");
   }
 
   @Test
@@ -81,22 +81,22 @@ class SecretRoutesIT {
     put("versions", "one");
     put("versions", "two");
 
-    assertAnswer(get("versions", 1), 200, "{\"data\":{\"v\":\"one\"}}");
-    assertAnswer(get("versions", 2), 200, "{\"data\":{\"v\":\"two\"}}");
-    assertAnswer(get("versions", 0), 200, "{\"data\":{\"v\":\"two\"}}");
+    assertResponse(get("versions", 1), 200, "{\"data\":{\"v\":\"one\"}}");
+    assertResponse(get("versions", 2), 200, "{\"data\":{\"v\":\"two\"}}");
+    assertResponse(get("versions", 0), 200, "{\"data\":{\"v\":\"two\"}}");
   }
 
   @Test
   void unknownPathsAndVersionsReturn404() throws Exception {
     put("known", "x");
 
-    assertAnswer(get("unknown", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
-    assertAnswer(get("known", 2), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
-    assertAnswer(get("known", -1), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
-    assertAnswer(follower.post(DELETE, "{\"path\":\"unknown\",\"versions\":[]}"), 404, "{\"err\":\"api_not_found\"}");
-    assertAnswer(follower.post(UNDELETE, "{\"path\":\"unknown\",\"versions\":[1]}"), 404,
+    assertResponse(get("unknown", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
+    assertResponse(get("known", 2), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
+    assertResponse(get("known", -1), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
+    assertResponse(follower.post(DELETE, "{\"path\":\"unknown\",\"versions\":[]}"), 404, "{\"err\":\"api_not_found\"}");
+    assertResponse(follower.post(UNDELETE, "{\"path\":\"unknown\",\"versions\":[1]}"), 404,
         "{\"err\":\"api_not_found\"}");
-    assertAnswer(follower.post(METADATA, "{\"path\":\"unknown\"}"), 404,
+    assertResponse(follower.post(METADATA, "{\"path\":\"unknown\"}"), 404,
         "{\"metadata\":{\"currentVersion\":0,\"oldestVersion\":0,\"createdTime\":\"0001-01-01T00:00:00Z\","
             + "\"updatedTime\":\"0001-01-01T00:00:00Z\",\"maxVersions\":0},\"err\":\"api_not_found\"}");
   }
@@ -106,13 +106,13 @@ class SecretRoutesIT {
     put("hidden", "one");
     put("hidden", "two");
 
-    assertAnswer(follower.post(DELETE, "{\"path\":\"hidden\",\"versions\":[0,99]}"), 200, "{}");
-    assertAnswer(get("hidden", 2), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
-    assertAnswer(get("hidden", 0), 200, "{\"data\":{\"v\":\"one\"}}");
-    assertAnswer(follower.post(UNDELETE, "{\"path\":\"hidden\",\"versions\":[1]}"), 404,
+    assertResponse(follower.post(DELETE, "{\"path\":\"hidden\",\"versions\":[0,99]}"), 200, "{}");
+    assertResponse(get("hidden", 2), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
+    assertResponse(get("hidden", 0), 200, "{\"data\":{\"v\":\"one\"}}");
+    assertResponse(follower.post(UNDELETE, "{\"path\":\"hidden\",\"versions\":[1]}"), 404,
         "{\"err\":\"api_not_found\"}");
-    assertAnswer(follower.post(UNDELETE, "{\"path\":\"hidden\",\"versions\":[2]}"), 200, "{}");
-    assertAnswer(get("hidden", 0), 200, "{\"data\":{\"v\":\"two\"}}");
+    assertResponse(follower.post(UNDELETE, "{\"path\":\"hidden\",\"versions\":[2]}"), 200, "{}");
+    assertResponse(get("hidden", 0), 200, "{\"data\":{\"v\":\"two\"}}");
   }
 
   @Test
@@ -132,9 +132,9 @@ class SecretRoutesIT {
     put("meta", "two");
     follower.post(DELETE, "{\"path\":\"meta\",\"versions\":[1]}");
 
-    Answer answer = follower.post(METADATA, "{\"path\":\"meta\",\"version\":2}");
-    assertThat(answer.status()).isEqualTo(200);
-    assertThat(answer.body().replaceAll(TIME, "T")).isEqualTo(
+    Answer response = follower.post(METADATA, "{\"path\":\"meta\",\"version\":2}");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.body().replaceAll(TIME, "T")).isEqualTo(
         "{\"versions\":{\"1\":{\"createdTime\":T,\"version\":1,\"deletedTime\":T},"
             + "\"2\":{\"createdTime\":T,\"version\":2,\"deletedTime\":null}},"
             + "\"metadata\":{\"currentVersion\":2,\"oldestVersion\":2,\"createdTime\":T,\"updatedTime\":T,"
@@ -145,37 +145,37 @@ class SecretRoutesIT {
   @Test
   void malformedJsonReturns400() throws Exception {
     for (String body : new String[]{"", "{", "[]", "{\"path\":1}", "{} x"}) {
-      assertAnswer(follower.post(PUT, body), 400, "{\"err\":\"api_bad_request\"}");
-      assertAnswer(follower.post(GET, body), 400, "{\"data\":null,\"err\":\"api_bad_request\"}");
+      assertResponse(follower.post(PUT, body), 400, "{\"err\":\"api_bad_request\"}");
+      assertResponse(follower.post(GET, body), 400, "{\"data\":null,\"err\":\"api_bad_request\"}");
     }
-    assertAnswer(follower.post(LIST, ""), 400, "{\"keys\":null,\"err\":\"api_bad_request\"}");
-    assertAnswer(follower.post(GET, "{\"path\":\"a\",\"version\":1.0}"), 400,
+    assertResponse(follower.post(LIST, ""), 400, "{\"keys\":null,\"err\":\"api_bad_request\"}");
+    assertResponse(follower.post(GET, "{\"path\":\"a\",\"version\":1.0}"), 400,
         "{\"data\":null,\"err\":\"api_bad_request\"}");
   }
 
   @Test
   void invalidFieldIsNamedInError() throws Exception {
     Answer path = follower.post(PUT, "{\"path\":\"a\\tb\",\"values\":{}}");
-    assertAnswer(path, 400, "{\"err\":\"api_bad_request\"}");
+    assertResponse(path, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(path.header("X-Spike-Message")).startsWith("path ");
 
     Answer name = follower.post(PUT, "{\"path\":\"a\",\"values\":{\"k\\tk\":\"\"}}");
-    assertAnswer(name, 400, "{\"err\":\"api_bad_request\"}");
+    assertResponse(name, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(name.header("X-Spike-Message")).startsWith("key name ");
 
     Answer id = follower.post(PUT, "{\"path\":\"a\"}", "X-Spike-Request-Id: " + "i".repeat(129));
-    assertAnswer(id, 400, "{\"err\":\"api_bad_request\"}");
+    assertResponse(id, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(id.header("X-Spike-Message")).startsWith("request ID ");
   }
 
   @Test
   void oversizedRequestErrorNamesLimit() throws Exception {
     Answer value = follower.post(PUT, "{\"path\":\"big\",\"values\":{\"k\":\"" + "v".repeat(1 << 20) + "\"}}");
-    assertAnswer(value, 400, "{\"err\":\"api_bad_request\"}");
+    assertResponse(value, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(value.header("X-Spike-Message")).contains("1048576");
 
     Answer body = follower.post(PUT, "{\"path\":\"big\",\"x\":\"" + "v".repeat(2 << 20) + "\"}");
-    assertAnswer(body, 400, "{\"err\":\"api_bad_request\"}");
+    assertResponse(body, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(body.header("X-Spike-Message")).contains("2097152");
 
     assertThat(get("big", 0).status()).isEqualTo(404);
@@ -185,19 +185,19 @@ class SecretRoutesIT {
   void valueAtSizeLimitIsStored() throws Exception {
     String value = "v".repeat((1 << 20) - 8);
     put("at-the-limit", value);
-    assertAnswer(get("at-the-limit", 0), 200, "{\"data\":{\"v\":\"" + value + "\"}}");
+    assertResponse(get("at-the-limit", 0), 200, "{\"data\":{\"v\":\"" + value + "\"}}");
   }
 
   @Test
   void unknownRoutesActionsAndMethodsReturn400() throws Exception {
     String bad = "{\"err\":\"api_bad_request\"}";
-    assertAnswer(follower.post("/v1/store/secret", "{}"), 400, bad);
-    assertAnswer(follower.post("/v1/store/secrets/", "{}"), 400, bad);
-    assertAnswer(follower.post("/v1/store/secrets?action=GET", "{}"), 400, bad);
-    assertAnswer(follower.post("/v1/store/secrets?action=", "{}"), 400, bad);
-    assertAnswer(follower.post("/health", "{}"), 400, bad);
-    assertAnswer(follower.get("/v1/store/secrets"), 400, bad);
-    assertAnswer(follower.post(GET + "&action=list", "{\"path\":\"nothing/here\"}"), 404,
+    assertResponse(follower.post("/v1/store/secret", "{}"), 400, bad);
+    assertResponse(follower.post("/v1/store/secrets/", "{}"), 400, bad);
+    assertResponse(follower.post("/v1/store/secrets?action=GET", "{}"), 400, bad);
+    assertResponse(follower.post("/v1/store/secrets?action=", "{}"), 400, bad);
+    assertResponse(follower.post("/health", "{}"), 400, bad);
+    assertResponse(follower.get("/v1/store/secrets"), 400, bad);
+    assertResponse(follower.post(GET + "&action=list", "{\"path\":\"nothing/here\"}"), 404,
         "{\"data\":null,\"err\":\"api_not_found\"}");
   }
 
@@ -218,16 +218,16 @@ class SecretRoutesIT {
         .matches("[ -~]+");
   }
 
-  private static String message(Answer answer) {
-    assertAnswer(answer, 400, "{\"err\":\"api_bad_request\"}");
-    return answer.header("X-Spike-Message");
+  private static String message(Answer response) {
+    assertResponse(response, 400, "{\"err\":\"api_bad_request\"}");
+    return response.header("X-Spike-Message");
   }
 
   @Test
   void chunkedBodyIsAccepted() throws Exception {
-    byte[] answer = follower.raw(("POST " + GET + " HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n"
+    byte[] response = follower.raw(("POST " + GET + " HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: chunked\r\n"
         + "Connection: close\r\n\r\n5\r\n{\"pat\r\nd\r\nh\":\"nowhere\"}\r\n0\r\n\r\n").getBytes(US_ASCII));
-    assertThat(new String(answer, US_ASCII)).startsWith("HTTP/1.1 404 ")
+    assertThat(new String(response, US_ASCII)).startsWith("HTTP/1.1 404 ")
         .endsWith("\r\n\r\n{\"data\":null,\"err\":\"api_not_found\"}");
   }
 
@@ -237,8 +237,8 @@ class SecretRoutesIT {
     Answer first = follower.post(PUT, body, "X-Spike-Request-Id: once-1");
     Answer again = leader.post(PUT, body, "X-Spike-Request-Id: once-1");
 
-    assertAnswer(first, 200, "{}");
-    assertAnswer(again, 200, "{}");
+    assertResponse(first, 200, "{}");
+    assertResponse(again, 200, "{}");
     assertThat(again.header("X-Spike-Position")).isEqualTo(first.header("X-Spike-Position"));
     assertThat(get("once", 2).status()).isEqualTo(404);
   }
@@ -249,8 +249,8 @@ class SecretRoutesIT {
     Answer other = leader.post(PUT, "{\"path\":\"reused\",\"values\":{\"v\":\"two\"}}",
         "X-Spike-Request-Id: reused-1");
 
-    assertAnswer(other, 409, "{\"err\":\"entity_exists\"}");
-    assertAnswer(get("reused", 0), 200, "{\"data\":{\"v\":\"one\"}}");
+    assertResponse(other, 409, "{\"err\":\"entity_exists\"}");
+    assertResponse(get("reused", 0), 200, "{\"data\":{\"v\":\"one\"}}");
   }
 
   @Test
@@ -259,27 +259,27 @@ class SecretRoutesIT {
     put("tenants/pepsi/db/creds", "pepsi");
     put("db/creds", "system");
 
-    assertAnswer(get("tenants/acme/db/creds", 0), 200, "{\"data\":{\"v\":\"acme\"}}");
-    assertAnswer(get("tenants/pepsi/db/creds", 0), 200, "{\"data\":{\"v\":\"pepsi\"}}");
-    assertAnswer(get("db/creds", 0), 200, "{\"data\":{\"v\":\"system\"}}");
+    assertResponse(get("tenants/acme/db/creds", 0), 200, "{\"data\":{\"v\":\"acme\"}}");
+    assertResponse(get("tenants/pepsi/db/creds", 0), 200, "{\"data\":{\"v\":\"pepsi\"}}");
+    assertResponse(get("db/creds", 0), 200, "{\"data\":{\"v\":\"system\"}}");
     assertThat(follower.post(LIST, "{}").body()).containsSubsequence("\"tenants/acme/db/creds\"",
         "\"tenants/pepsi/db/creds\"");
   }
 
   @Test
   void readInUnknownTenantReturns404AndCreatesNothing() throws Exception {
-    assertAnswer(get("tenants/nobody/x", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
-    assertAnswer(follower.post(DELETE, "{\"path\":\"tenants/nobody/x\"}"), 404, "{\"err\":\"api_not_found\"}");
-    assertAnswer(get("tenants/nobody/x", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
+    assertResponse(get("tenants/nobody/x", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
+    assertResponse(follower.post(DELETE, "{\"path\":\"tenants/nobody/x\"}"), 404, "{\"err\":\"api_not_found\"}");
+    assertResponse(get("tenants/nobody/x", 0), 404, "{\"data\":null,\"err\":\"api_not_found\"}");
   }
 
   @Test
   void malformedTenantPathsAreRejected() throws Exception {
     for (String path : new String[]{"tenants", "tenants/acme", "tenants/acme/", "Tenants/acme/x", "/tenants/acme/x",
         "tenants/Acme/x", "tenants//x"}) {
-      Answer answer = follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{}}");
-      assertAnswer(answer, 400, "{\"err\":\"api_bad_request\"}");
-      assertThat(answer.header("X-Spike-Message")).contains("tenants/<name>/<path>");
+      Answer response = follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{}}");
+      assertResponse(response, 400, "{\"err\":\"api_bad_request\"}");
+      assertThat(response.header("X-Spike-Message")).contains("tenants/<name>/<path>");
     }
   }
 

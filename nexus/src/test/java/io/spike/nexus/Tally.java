@@ -20,12 +20,12 @@ final class Tally {
     Answer send() throws IOException;
   }
 
-  void count(Request request, Predicate<Answer> right) {
+  void count(Request request, Predicate<Answer> isExpected) {
     requests.incrementAndGet();
     try {
-      Answer answer = request.send();
-      if (!right.test(answer)) {
-        failures.add(answer.toString());
+      Answer response = request.send();
+      if (!isExpected.test(response)) {
+        failures.add(response.toString());
       }
     } catch (IOException e) {
       failures.add(e.toString());

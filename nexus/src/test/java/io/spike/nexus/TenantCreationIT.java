@@ -22,19 +22,19 @@ class TenantCreationIT {
       assertThat(pilot.post("/v1/store/secrets", "{\"path\":\"tenants/pepsi/db\",\"values\":{}}").status())
           .isEqualTo(404);
       for (String route : new String[]{"data", "metadata"}) {
-        RawHttps.Answer vaults = pilot.text("POST", "/v1/pepsi/secret/" + route + "/db",
+        RawHttps.Answer vaultResponse = pilot.text("POST", "/v1/pepsi/secret/" + route + "/db",
             route.equals("data") ? "{\"data\":{}}" : "{\"max_versions\":1}");
-        assertThat(vaults.status()).isEqualTo(404);
-        assertThat(vaults.body()).isEqualTo("{\"errors\":[\"namespace not found\"]}");
+        assertThat(vaultResponse.status()).isEqualTo(404);
+        assertThat(vaultResponse.body()).isEqualTo("{\"errors\":[\"namespace not found\"]}");
       }
       assertThat(pilot.post("/v1/acl/policy",
           "{\"name\":\"workloads\",\"spiffeidPattern\":\"^spiffe://spike\\\\.ist/tenant/.*$\","
               + "\"pathPattern\":\"^spike/system/cipher/exec$\",\"permissions\":[\"execute\"]}")
           .status()).isEqualTo(200);
       RawHttps pepsi = cluster.client(0, "spiffe://spike.ist/tenant/pepsi/workload/app");
-      RawHttps.Answer answer = pepsi.octets("/v1/cipher/encrypt", "spike".getBytes(UTF_8));
-      assertThat(answer.status()).isEqualTo(404);
-      assertThat(answer.header("X-Spike-Message")).isEqualTo("there is no such tenant");
+      RawHttps.Answer response = pepsi.octets("/v1/cipher/encrypt", "spike".getBytes(UTF_8));
+      assertThat(response.status()).isEqualTo(404);
+      assertThat(response.header("X-Spike-Message")).isEqualTo("there is no such tenant");
     }
   }
 }

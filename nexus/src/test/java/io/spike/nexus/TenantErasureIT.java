@@ -43,9 +43,9 @@ class TenantErasureIT {
   @TempDir
   private Path directory = Path.of("");
 
-  private static TenantDetails tenant(RawHttps.Answer answer) throws Exception {
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return TenantCodecs.ANSWER.decode(answer.body().getBytes(UTF_8)).tenants().getFirst();
+  private static TenantDetails tenant(RawHttps.Answer response) throws Exception {
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return TenantCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).tenants().getFirst();
   }
 
   private static void put(RawHttps client, String path) {
@@ -87,11 +87,11 @@ class TenantErasureIT {
       EventStore store = cluster.node(cluster.leader()).store();
       List<byte[]> gone = traces(store, store.tenant("gone").orElseThrow());
       assertThat(gone).hasSizeGreaterThan(6);
-      assertThat(found(gone)).isEqualTo(gone.size());
+      assertThat(countInFiles(gone)).isEqualTo(gone.size());
       for (String node : List.of("nexus-1", "nexus-2", "nexus-3")) {
         TestCluster.await("the tenant is in the Raft log and in a snapshot of " + node, () -> {
           put(pilot, "tenants/kept/b");
-          return found(gone, node + "/raft/.*/log_.*") > 0 && found(gone, node + "/.*snapshot\\.\\d+_\\d+/.*") > 0;
+          return countInFiles(gone, node + "/raft/.*/log_.*") > 0 && countInFiles(gone, node + "/.*snapshot\\.\\d+_\\d+/.*") > 0;
         });
       }
 
@@ -106,8 +106,8 @@ class TenantErasureIT {
       TestCluster.await("the erasure is certified",
           () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.life().certified() != 0));
 
-      assertThat(found(gone)).isZero();
-      assertThat(found(kept)).isEqualTo(kept.size());
+      assertThat(countInFiles(gone)).isZero();
+      assertThat(countInFiles(kept)).isEqualTo(kept.size());
       assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/kept/a\"}").body()).contains("\"v\":\"1\"");
       long certificate = tenant(pilot.post(TENANTS + "?action=get", "{\"name\":\"gone\"}")).certificate();
       for (long sequence = 1; sequence <= certificate; sequence++) {
@@ -127,24 +127,24 @@ class TenantErasureIT {
   }
 
   /** Counts the byte strings that occur in any file of any node. */
-  private int found(List<byte[]> wanted) {
-    return found(wanted, ".*");
+  private int countInFiles(List<byte[]> needles) {
+    return countInFiles(needles, ".*");
   }
 
   /** Searches only files whose path below the data directory matches {@code paths}. */
-  private int found(List<byte[]> wanted, String paths) {
+  private int countInFiles(List<byte[]> needles, String paths) {
     while (true) {
-      boolean[] there = new boolean[wanted.size()];
+      boolean[] present = new boolean[needles.size()];
       try (Stream<Path> files = Files.walk(directory)) {
         for (Path file : files.filter(Files::isRegularFile)
             .filter(file -> directory.relativize(file).toString().matches(paths)).toList()) {
           String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-          for (int i = 0; i < there.length; i++) {
-            there[i] |= text.contains(new String(wanted.get(i), StandardCharsets.ISO_8859_1));
+          for (int i = 0; i < present.length; i++) {
+            present[i] |= text.contains(new String(needles.get(i), StandardCharsets.ISO_8859_1));
           }
         }
         int count = 0;
-        for (boolean each : there) {
+        for (boolean each : present) {
           count += each ? 1 : 0;
         }
         return count;

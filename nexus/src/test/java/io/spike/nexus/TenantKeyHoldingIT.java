@@ -38,11 +38,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class TenantKeyHoldingIT {
 
-  private static final int MAX_REPEATS = 1000;
+  private static final int MAX_RETRIES = 1000;
   private static final String SECRETS = "/v1/store/secrets";
   private static final String GET = SECRETS + "?action=get";
   private static final String KEY = "/v1/tenants/key";
-  private static final String OWN = "spiffe://spike.ist/spike/pilot/scope/tenants/held";
+  private static final String TENANT_PILOT = "spiffe://spike.ist/spike/pilot/scope/tenants/held";
 
   @TempDir
   Path data;
@@ -59,45 +59,45 @@ class TenantKeyHoldingIT {
     return all;
   }
 
-  private static Answer send(RawHttps who, String action, int threshold, SortedMap<Integer, byte[]> shards)
+  private static Answer send(RawHttps client, String action, int threshold, SortedMap<Integer, byte[]> shards)
       throws IOException {
-    return who.post(KEY + action,
+    return client.post(KEY + action,
         new String(TenantCodecs.KEY_REQUEST.encode(new TenantKeyRequest("held", threshold, shards)), UTF_8));
   }
 
-  private static RestoreAnswer give(RawHttps who, SortedMap<Integer, byte[]> shards, int index) throws Exception {
-    Answer answer = send(who, "?action=shard", 0, new TreeMap<>(Map.of(index, shards.get(index))));
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return OperatorCodecs.RESTORE_ANSWER.decode(answer.body().getBytes(UTF_8));
+  private static RestoreAnswer submitShard(RawHttps client, SortedMap<Integer, byte[]> shards, int index) throws Exception {
+    Answer response = send(client, "?action=shard", 0, new TreeMap<>(Map.of(index, shards.get(index))));
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return OperatorCodecs.RESTORE_ANSWER.decode(response.body().getBytes(UTF_8));
   }
 
   /** Retries on 503, as clients do: a node may be reopening the tenant with its other key. */
-  private static Answer returned(RawHttps who) {
+  private static Answer returnKey(RawHttps client) {
     try {
-      Answer answer = send(who, "?action=return", 0, new TreeMap<>());
-      for (int again = 0; answer.status() == 503 && again < MAX_REPEATS; again++) {
-        answer = send(who, "?action=return", 0, new TreeMap<>());
+      Answer response = send(client, "?action=return", 0, new TreeMap<>());
+      for (int again = 0; response.status() == 503 && again < MAX_RETRIES; again++) {
+        response = send(client, "?action=return", 0, new TreeMap<>());
       }
-      return answer;
+      return response;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String log(RawHttps who, String kind) {
+  private static String log(RawHttps client, String kind) {
     try {
-      return who.post("/v1/audit/log", "{\"kind\":\"" + kind + "\"}").body();
+      return client.post("/v1/audit/log", "{\"kind\":\"" + kind + "\"}").body();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static void ok(Answer answer) {
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+  private static void ok(Answer response) {
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
   }
 
-  private static void put(RawHttps who, String path) throws IOException {
-    ok(who.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"1\"}}"));
+  private static void put(RawHttps client, String path) throws IOException {
+    ok(client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"1\"}}"));
   }
 
   private static void awaitStatus(TestCluster cluster, String what, int status) {
@@ -134,10 +134,10 @@ class TenantKeyHoldingIT {
     SortedMap<Integer, byte[]> shards = shareSet(2, 3);
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps operator = cluster.client(0, TestCluster.SUPERUSER);
-      RawHttps own = cluster.client(1, OWN);
+      RawHttps own = cluster.client(1, TENANT_PILOT);
       put(operator, "tenants/held/db");
       put(operator, "tenants/other/db");
-      assertWhoMayNot(cluster, shards);
+      assertRejectsInvalidKeyRequests(cluster, shards);
       Answer held = send(own, "", 2, shards);
       ok(held);
       TenantDetails details = TenantCodecs.ANSWER.decode(held.body().getBytes(UTF_8)).tenants().getFirst();
@@ -149,7 +149,7 @@ class TenantKeyHoldingIT {
       cluster.stop(2);
       cluster.startAgain(2);
       awaitKeyEverywhere(cluster);
-      ok(cluster.client(2, OWN).post(GET, "{\"path\":\"tenants/held/db\"}"));
+      ok(cluster.client(2, TENANT_PILOT).post(GET, "{\"path\":\"tenants/held/db\"}"));
 
       for (int i = 0; i < 3; i++) {
         cluster.stop(i);
@@ -169,20 +169,20 @@ class TenantKeyHoldingIT {
       assertThat(send(own, "?action=shard", 0, new TreeMap<>(Map.of(1, wrong))).header("X-Spike-Message"))
           .isEqualTo(
               "shard 1 is not valid for this tenant: it is mistyped, or belongs to an older key or another tenant");
-      assertThat(give(own, shards, 3).remaining()).isEqualTo(1);
-      assertThat(give(operator, shards, 3)).extracting(RestoreAnswer::remaining, RestoreAnswer::note)
+      assertThat(submitShard(own, shards, 3).remaining()).isEqualTo(1);
+      assertThat(submitShard(operator, shards, 3)).extracting(RestoreAnswer::remaining, RestoreAnswer::note)
           .containsExactly(1L, "shard 3 was already submitted");
       assertThat(operator.post(GET, "{\"path\":\"tenants/held/db\"}").status()).isEqualTo(423);
-      assertThat(give(own, shards, 1).restored()).isTrue();
+      assertThat(submitShard(own, shards, 1).restored()).isTrue();
       awaitStatus(cluster, "the tenant is open", 200);
       assertThat(log(operator, "TenantChanged")).contains("no node has the key of its holders any more",
-          "shard 1 by " + OWN + ", shard 3 by " + OWN);
+          "shard 1 by " + TENANT_PILOT + ", shard 3 by " + TENANT_PILOT);
 
       TestCluster.await("the leader also rotates the cipher key",
           () -> log(operator, "CipherKeyRotated").contains("\"spiffe://spike.ist/spike/nexus"));
       List<CompletableFuture<Answer>> returns = IntStream.range(0, 6).mapToObj(i -> CompletableFuture
-          .supplyAsync(() -> returned(cluster.client(i % 3, OWN)), Thread.ofVirtual()::start)).toList();
-      returns.forEach(answer -> ok(answer.join()));
+          .supplyAsync(() -> returnKey(cluster.client(i % 3, TENANT_PILOT)), Thread.ofVirtual()::start)).toList();
+      returns.forEach(response -> ok(response.join()));
       assertThat(cluster.node(cluster.leader()).store().state().tenants().values()).noneMatch(
           Tenant::isHeld);
     }
@@ -191,7 +191,7 @@ class TenantKeyHoldingIT {
   @Test
   void nodeWithoutHeldKeyReturns503ToWorkloads() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
-      RawHttps own = cluster.client(0, OWN);
+      RawHttps own = cluster.client(0, TENANT_PILOT);
       put(cluster.client(0, TestCluster.SUPERUSER), "tenants/held/db");
       ok(own.post("/v1/acl/policy", "{\"name\":\"app\",\"spiffeidPattern\":\"^" + TestCluster.STRANGER
           + "$\",\"pathPattern\":\"^db$\",\"permissions\":[\"read\",\"list\"]}"));
@@ -200,19 +200,19 @@ class TenantKeyHoldingIT {
 
       RawHttps workload = cluster.client(2, TestCluster.STRANGER);
       cluster.node(2).store().seal();
-      Set<String> answers = new TreeSet<>();
+      Set<String> responses = new TreeSet<>();
       TestCluster.await("the node has all keys again", () -> {
         try {
-          answers.add(workload.post(Routes.SECRETS_NAMES, "{\"prefix\":\"tenants/held/\"}").body());
+          responses.add(workload.post(Routes.SECRETS_NAMES, "{\"prefix\":\"tenants/held/\"}").body());
           int status = workload.post(GET, "{\"path\":\"tenants/held/db\"}").status();
-          answers.add("get " + status);
+          responses.add("get " + status);
           return status == 200;
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }
       });
-      assertThat(answers).allMatch(answer -> answer.equals("get 200") || answer.equals("get 503")
-          || answer.contains("state_not_ready") || answer.contains("tenants/held/db"));
+      assertThat(responses).allMatch(response -> response.equals("get 200") || response.equals("get 503")
+          || response.contains("state_not_ready") || response.contains("tenants/held/db"));
     }
   }
 
@@ -223,7 +223,7 @@ class TenantKeyHoldingIT {
       Answer written = operator.post(SECRETS, "{\"path\":\"tenants/held/team/db\",\"values\":{}}");
       ok(written);
       String entry = written.header("X-Spike-Position").substring("1.".length());
-      ok(send(cluster.client(0, OWN), "", 2, shareSet(2, 3)));
+      ok(send(cluster.client(0, TENANT_PILOT), "", 2, shareSet(2, 3)));
       awaitKeyEverywhere(cluster);
       for (int i = 0; i < 3; i++) {
         cluster.stop(i);
@@ -233,11 +233,11 @@ class TenantKeyHoldingIT {
       cluster.awaitServing();
 
       String one = "{\"sequence\":" + entry + "}";
-      for (String own : List.of(OWN, OWN + "/role/auditor")) {
+      for (String own : List.of(TENANT_PILOT, TENANT_PILOT + "/role/auditor")) {
         assertThat(cluster.client(0, own).post("/v1/audit/query", "{}").header("X-Spike-Message"))
             .isEqualTo("this node does not have the tenant's keys yet; retry, or use another node");
       }
-      assertThat(cluster.client(0, OWN + "/team").post("/v1/audit/prove", one).status()).isEqualTo(503);
+      assertThat(cluster.client(0, TENANT_PILOT + "/team").post("/v1/audit/prove", one).status()).isEqualTo(503);
       assertThat(operator.post("/v1/audit/span", "{\"first\":" + entry + ",\"last\":" + entry + "}").status())
           .isEqualTo(503);
       Answer proven = operator.post("/v1/audit/prove", one);
@@ -247,11 +247,11 @@ class TenantKeyHoldingIT {
     }
   }
 
-  private static void assertWhoMayNot(TestCluster cluster, SortedMap<Integer, byte[]> shards) throws Exception {
+  private static void assertRejectsInvalidKeyRequests(TestCluster cluster, SortedMap<Integer, byte[]> shards) throws Exception {
     assertThat(send(cluster.client(0, TestCluster.SUPERUSER), "", 2, shards).header("X-Spike-Message"))
         .isEqualTo(
             "only the tenant's pilot can change who holds its key, because whoever generates the key sees all its shards");
-    for (String id : List.of(TestCluster.STRANGER, OWN + "-not", OWN + "/role/auditor", OWN + "/part")) {
+    for (String id : List.of(TestCluster.STRANGER, TENANT_PILOT + "-not", TENANT_PILOT + "/role/auditor", TENANT_PILOT + "/part")) {
       for (String action : List.of("", "?action=return", "?action=shard")) {
         SortedMap<Integer, byte[]> sent = action.isEmpty() ? shards : new TreeMap<>(Map.of(1, shards.get(1)));
         assertThat(send(cluster.client(0, id), action, 2, sent).status()).as(id).isEqualTo(401);
@@ -259,11 +259,11 @@ class TenantKeyHoldingIT {
     }
     SortedMap<Integer, byte[]> mixed = new TreeMap<>(shards);
     mixed.put(3, shareSet(2, 3).get(3));
-    assertThat(send(cluster.client(0, OWN), "", 2, mixed).header("X-Spike-Message"))
+    assertThat(send(cluster.client(0, TENANT_PILOT), "", 2, mixed).header("X-Spike-Message"))
         .isEqualTo("shard 3 does not belong to the same key as the preceding shards");
-    assertThat(send(cluster.client(0, OWN), "", 4, shards).header("X-Spike-Message"))
+    assertThat(send(cluster.client(0, TENANT_PILOT), "", 4, shards).header("X-Spike-Message"))
         .isEqualTo("threshold must be from 1 to the number of shards, 3, not 4");
-    assertThat(cluster.client(0, OWN).post("/v1/tenants?action=seal", "{\"name\":\"held\"}").header("X-Spike-Message"))
+    assertThat(cluster.client(0, TENANT_PILOT).post("/v1/tenants?action=seal", "{\"name\":\"held\"}").header("X-Spike-Message"))
         .startsWith("only an operator can seal a tenant that has no tenant-held key");
   }
 }

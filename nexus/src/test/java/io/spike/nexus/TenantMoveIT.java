@@ -63,78 +63,78 @@ class TenantMoveIT {
 
   @TempDir
   private static Path data;
-  private static TestCluster there;
+  private static TestCluster targetCluster;
 
   @BeforeAll
-  static void other() throws Exception {
-    there = TestCluster.ready(data, 1);
+  static void startTarget() throws Exception {
+    targetCluster = TestCluster.ready(data, 1);
   }
 
   @AfterAll
   static void close() {
-    there.close();
+    targetCluster.close();
   }
 
-  private static Answer post(RawHttps who, String route, String body) throws Exception {
-    Answer answer = who.post(route, body);
-    assertThat(answer.status()).as(route + answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer;
+  private static Answer post(RawHttps client, String route, String body) throws Exception {
+    Answer response = client.post(route, body);
+    assertThat(response.status()).as(route + response.body() + response.header("X-Spike-Message")).isEqualTo(200);
+    return response;
   }
 
-  private static void put(RawHttps who, String path, String value) throws Exception {
-    post(who, SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
+  private static void put(RawHttps client, String path, String value) throws Exception {
+    post(client, SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
   }
 
-  private static String get(RawHttps who, String path, int version) throws Exception {
-    return who.post(SECRETS + "?action=get", "{\"path\":\"" + path + "\",\"version\":" + version + "}").body();
+  private static String get(RawHttps client, String path, int version) throws Exception {
+    return client.post(SECRETS + "?action=get", "{\"path\":\"" + path + "\",\"version\":" + version + "}").body();
   }
 
-  private static String request(String tenant, String taker, String after) {
-    return new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(tenant, taker, after)), UTF_8);
+  private static String request(String tenant, String recipient, String after) {
+    return new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(tenant, recipient, after)), UTF_8);
   }
 
-  private static TenantExportAnswer part(RawHttps who, String tenant, String taker, String after) throws Exception {
+  private static TenantExportAnswer exportChunk(RawHttps client, String tenant, String recipient, String after) throws Exception {
     return TenantMoveCodecs.EXPORT_ANSWER
-        .decode(post(who, "/v1/tenants/export", request(tenant, taker, after)).body().getBytes(UTF_8));
+        .decode(post(client, "/v1/tenants/export", request(tenant, recipient, after)).body().getBytes(UTF_8));
   }
 
-  private static List<byte[]> export(RawHttps who, String tenant, String taker) throws Exception {
-    List<byte[]> parts = new ArrayList<>();
+  private static List<byte[]> export(RawHttps client, String tenant, String recipient) throws Exception {
+    List<byte[]> chunks = new ArrayList<>();
     String next = "";
     do {
-      TenantExportAnswer answer = part(who, tenant, taker, next);
-      parts.add(Objects.requireNonNull(answer.part()));
-      next = answer.next();
+      TenantExportAnswer response = exportChunk(client, tenant, recipient, next);
+      chunks.add(Objects.requireNonNull(response.part()));
+      next = response.next();
     } while (!next.isEmpty());
-    return parts;
+    return chunks;
   }
 
-  private static String request(byte[] part, String logKey, boolean dryRun) {
-    return new String(TenantMoveCodecs.IMPORT_REQUEST.encode(new TenantImportRequest(part, logKey, dryRun)), UTF_8);
+  private static String request(byte[] chunk, String logKey, boolean dryRun) {
+    return new String(TenantMoveCodecs.IMPORT_REQUEST.encode(new TenantImportRequest(chunk, logKey, dryRun)), UTF_8);
   }
 
-  private static List<TenantImportAnswer> take(RawHttps who, List<byte[]> parts, String logKey, boolean dryRun)
+  private static List<TenantImportAnswer> importChunks(RawHttps client, List<byte[]> chunks, String logKey, boolean dryRun)
       throws Exception {
-    List<TenantImportAnswer> answers = new ArrayList<>();
-    for (byte[] part : parts) {
-      answers.add(TenantMoveCodecs.IMPORT_ANSWER
-          .decode(post(who, "/v1/tenants/import", request(part, logKey, dryRun)).body().getBytes(UTF_8)));
+    List<TenantImportAnswer> responses = new ArrayList<>();
+    for (byte[] chunk : chunks) {
+      responses.add(TenantMoveCodecs.IMPORT_ANSWER
+          .decode(post(client, "/v1/tenants/import", request(chunk, logKey, dryRun)).body().getBytes(UTF_8)));
     }
-    return answers;
+    return responses;
   }
 
-  private static long versions(List<TenantImportAnswer> answers) {
-    return answers.stream().mapToLong(TenantImportAnswer::versions).sum();
+  private static long versions(List<TenantImportAnswer> responses) {
+    return responses.stream().mapToLong(TenantImportAnswer::versions).sum();
   }
 
-  private static String line(RawHttps who, String route) throws Exception {
-    return who.get(route).body().strip();
+  private static String line(RawHttps client, String route) throws Exception {
+    return client.get(route).body().strip();
   }
 
   @Test
-  void movePreservesVersionsTimesPoliciesAndLimits(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void movePreservesVersionsTimesPoliciesAndLimits(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.follower(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"moved\",\"class\":\"enterprise\",\"limits\":{\"secrets\":9},\"policies\":[{"
         + "\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/moved/\",\"permissions\":[\"put\"]}]}");
     for (int version = 1; version <= 4; version++) {
@@ -148,16 +148,16 @@ class TenantMoveIT {
 
     post(from, "/v1/tenants/parts?action=update", "{\"name\":\"moved\",\"part\":\"db\",\"limits\":{\"secrets\":1}}");
 
-    List<byte[]> parts = export(from, "moved", line(to, "/v1/tenants/import-key"));
-    assertThat(parts).as("the versions span several chunks").hasSizeGreaterThan(1);
+    List<byte[]> chunks = export(from, "moved", line(to, "/v1/tenants/import-key"));
+    assertThat(chunks).as("the versions span several chunks").hasSizeGreaterThan(1);
     String key = line(from, "/v1/audit/key");
-    assertThat(versions(take(to, parts, key, true))).isEqualTo(7);
+    assertThat(versions(importChunks(to, chunks, key, true))).isEqualTo(7);
     assertThat(to.post("/v1/tenants?action=get", "{\"name\":\"moved\"}").status()).isEqualTo(404);
 
-    List<TenantImportAnswer> taken = take(to, parts, key, false);
-    assertThat(versions(taken)).isEqualTo(7);
-    assertThat(taken).allSatisfy(part -> assertThat(part.notCarried()).isEmpty());
-    assertThat(taken.stream().mapToLong(TenantImportAnswer::policies).sum()).isEqualTo(1);
+    List<TenantImportAnswer> imported = importChunks(to, chunks, key, false);
+    assertThat(versions(imported)).isEqualTo(7);
+    assertThat(imported).allSatisfy(chunk -> assertThat(chunk.notCarried()).isEmpty());
+    assertThat(imported.stream().mapToLong(TenantImportAnswer::policies).sum()).isEqualTo(1);
     assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"moved\"}").body()).contains("\"class\":\"enterprise\"",
         "\"limits\":{\"secrets\":9}", "\"policies\":1");
 
@@ -167,7 +167,7 @@ class TenantMoveIT {
         .contains("\"allowed\":true");
 
     TestCluster.await("the scope's usage is counted",
-        () -> there.node(0).store().scopes().uncounted().isEmpty());
+        () -> targetCluster.node(0).store().scopes().uncounted().isEmpty());
     assertThat(to.post(SECRETS, "{\"path\":\"tenants/moved/db/more\",\"values\":{}}").header("X-Spike-Message"))
         .isEqualTo("scope db has reached its limit on secrets: the limit is 1 and current usage is 1");
 
@@ -178,7 +178,7 @@ class TenantMoveIT {
     assertThat(post(to, "/v1/audit/log", "{\"kind\":\"SecretImported\"}").body())
         .contains("\"reason\":\"entry 1.", "by " + TestCluster.SUPERUSER);
 
-    List<TenantImportAnswer> again = take(to, parts, key, false);
+    List<TenantImportAnswer> again = importChunks(to, chunks, key, false);
     assertThat(versions(again)).isZero();
     assertThat(again.stream().mapToLong(TenantImportAnswer::versionsThere).sum()).isEqualTo(7);
     post(to, SECRETS + "?action=undelete", "{\"path\":\"tenants/moved/db/creds\",\"versions\":[3]}");
@@ -187,30 +187,30 @@ class TenantMoveIT {
     assertThat(get(to, "tenants/moved/db/creds", 5)).as("numbering continues after destroyed versions").contains("ours");
 
     put(from, "tenants/moved/db/creds", "theirs");
-    List<TenantImportAnswer> late = take(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key, false);
-    assertThat(late.stream().flatMap(part -> part.notCarried().stream()).toList()).containsExactly(
+    List<TenantImportAnswer> late = importChunks(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key, false);
+    assertThat(late.stream().flatMap(chunk -> chunk.notCarried().stream()).toList()).containsExactly(
         new Loss("secret tenants/moved/db/creds, version 5 and later",
             "version 5 already exists with different values"));
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("ours");
   }
 
   @Test
-  void unknownMetadataFieldsSurviveUpdateAndMove(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void unknownMetadataFieldsSurviveUpdateAndMove(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     String path = "tenants/newer/db";
     put(from, path, "v");
     // Protobuf field 99 with the value 7.
     byte[] unknown = {(byte) 0x98, 6, 7};
     MetadataFields newer = MetadataFields.decode(unknown);
-    NexusNode node = here.node(here.leader());
-    KvCaller caller = new KvCaller(here, node, node.raft()::submit, () -> {});
+    NexusNode node = source.node(source.leader());
+    KvCaller caller = new KvCaller(source, node, node.raft()::submit, () -> {});
     caller.secrets().updateMetadata(caller.call(Operation.SECRET_TERMS, path), TenantPath.parse(path),
         VersionSelection.NEWEST, _ -> newer);
     VaultCalls.call(from, 204, "POST", "secret/metadata/db", "{\"max_versions\":3}", "X-Vault-Namespace: newer");
 
-    take(to, export(from, "newer", line(to, "/v1/tenants/import-key")), "", false);
-    EventStore store = there.node(0).store();
+    importChunks(to, export(from, "newer", line(to, "/v1/tenants/import-key")), "", false);
+    EventStore store = targetCluster.node(0).store();
     int tenant = store.tenant("newer").orElseThrow();
     TestCluster.await("the metadata is applied", () -> store.notes().sequence(tenant, MetadataFields.name("db")) != 0);
     byte[] moved = store.notes().find(tenant, MetadataFields.name("db")).orElseThrow().text();
@@ -219,23 +219,23 @@ class TenantMoveIT {
   }
 
   @Test
-  void legacyPathSurvivesMove(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void legacyPathSurvivesMove(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     String path = "{\"path\":\"tenants/spaced/a//b \"";
     post(from, "/v1/operator/import", path + ",\"version\":1,\"createdTime\":\"2026-01-01T00:00:00Z\","
         + "\"secretCreatedTime\":\"2026-01-01T00:00:00Z\",\"values\":{\"v\":\"kept\"}}");
     post(from, "/v1/secrets/metadata/write", path + ",\"maxVersions\":3}");
 
-    assertThat(losses(take(to, export(from, "spaced", line(to, "/v1/tenants/import-key")), "", false))).isEmpty();
+    assertThat(losses(importChunks(to, export(from, "spaced", line(to, "/v1/tenants/import-key")), "", false))).isEmpty();
     assertThat(get(to, "tenants/spaced/a//b ", 1)).contains("kept");
     assertThat(post(to, "/v1/secrets/metadata/read", path + "}").body()).contains("\"maxVersions\":3");
   }
 
   @Test
-  void workloadSecretKeepsBindingOrIsSkipped(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void workloadSecretKeepsBindingOrIsSkipped(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     // Three versions of this size do not fit into one chunk.
     String value = "s3cret".repeat(50_000);
     for (String name : List.of("kept", "kept", "kept", "skipped", "skipped", "skipped", "plain")) {
@@ -245,7 +245,7 @@ class TenantMoveIT {
     post(to, "/v1/secrets/metadata/write", "{\"path\":\"tenants/bound/skipped\",\"maxVersions\":3}");
     put(to, "tenants/bound/plain", "local");
 
-    List<TenantImportAnswer> imported = take(to, export(from, "bound", line(to, "/v1/tenants/import-key")), "", false);
+    List<TenantImportAnswer> imported = importChunks(to, export(from, "bound", line(to, "/v1/tenants/import-key")), "", false);
     assertThat(versions(imported)).isEqualTo(3);
     assertThat(imported.toString()).contains("secret tenants/bound/skipped", "a different type or SPIFFE ID");
     assertThat(post(to, "/v1/secrets/typed/read", "{\"path\":\"tenants/bound/plain\"}").body()).contains("local",
@@ -255,24 +255,24 @@ class TenantMoveIT {
   }
 
   @Test
-  void moveCarriesRetentionAndReportsHeldKey(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
-    String taker = line(to, "/v1/tenants/import-key");
+  void moveCarriesRetentionAndReportsHeldKey(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
+    String recipient = line(to, "/v1/tenants/import-key");
     post(from, "/v1/tenants", "{\"name\":\"retained\"}");
     post(from, "/v1/audit/retention", "{\"tenant\":\"retained\",\"answers\":30,\"denials\":90}");
-    List<byte[]> plain = export(from, "retained", taker);
+    List<byte[]> plain = export(from, "retained", recipient);
     for (int repeated = 0; repeated < 2; repeated++) {
-      assertThat(losses(take(to, plain, "", false))).isEmpty();
+      assertThat(losses(importChunks(to, plain, "", false))).isEmpty();
     }
-    EventStore target = there.node(0).store();
+    EventStore target = targetCluster.node(0).store();
     TestCluster.await("the retention is applied",
         () -> target.log().retention(target.tenant("retained").orElseThrow()).answers() == 30);
     assertThat(target.log().retention(target.tenant("retained").orElseThrow()).denials()).isEqualTo(90);
 
     // The other way round, so that the shared cluster gets no tenant with a held key.
     try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
-      post(there.client(0, SCOPED + "retained"), "/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST
+      post(targetCluster.client(0, SCOPED + "retained"), "/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST
           .encode(new TenantKeyRequest("retained", 1, new TreeMap<>(Map.of(1, key.copy())))), UTF_8));
     }
     TestCluster.await("the tenant is open under its own key",
@@ -280,28 +280,28 @@ class TenantMoveIT {
             && target.tenantHolders().lacking().isEmpty());
     post(to, "/v1/secrets/mounts", "{\"tenant\":\"retained\",\"path\":\"kv\",\"folder\":\"kv\"}");
     String back = line(from, "/v1/tenants/import-key");
-    TenantExportAnswer last = part(to, "retained", back, "");
+    TenantExportAnswer last = exportChunk(to, "retained", back, "");
     while (!last.next().isEmpty()) {
-      last = part(to, "retained", back, last.next());
+      last = exportChunk(to, "retained", back, last.next());
     }
     assertThat(last.notCarried()).extracting(Loss::what).containsExactly("tenant-held key", "mount alias kv/",
         "cipher keys", "tokens",
         "system policies");
-    assertThat(losses(take(from, export(to, "retained", back), "", true))).containsExactly("tenant-held key");
+    assertThat(losses(importChunks(from, export(to, "retained", back), "", true))).containsExactly("tenant-held key");
   }
 
   @Test
-  void importIntoExistingTenantMergesAndReportsConflicts(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void importIntoExistingTenantMergesAndReportsConflicts(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"merged\",\"class\":\"gold\",\"labels\":{\"a\":\"1\",\"b\":\"2\"},"
         + "\"limits\":{\"secrets\":9,\"policies\":3}}");
     post(from, "/v1/audit/retention", "{\"tenant\":\"merged\",\"answers\":30}");
     post(to, "/v1/tenants", "{\"name\":\"merged\",\"labels\":{\"a\":\"0\"},\"limits\":{\"secrets\":5}}");
     post(to, "/v1/audit/retention", "{\"tenant\":\"merged\",\"answers\":365}");
-    List<byte[]> parts = export(from, "merged", line(to, "/v1/tenants/import-key"));
+    List<byte[]> chunks = export(from, "merged", line(to, "/v1/tenants/import-key"));
     for (boolean dryRun : List.of(true, false)) {
-      assertThat(losses(take(to, parts, "", dryRun))).containsExactly("label a",
+      assertThat(losses(importChunks(to, chunks, "", dryRun))).containsExactly("label a",
           "audit retention in days (access records/denials)", "setting max secrets");
     }
     assertThat(post(to, "/v1/tenants?action=get", "{\"name\":\"merged\"}").body()).contains("\"class\":\"gold\"",
@@ -309,9 +309,9 @@ class TenantMoveIT {
   }
 
   @Test
-  void importedRetentionDoesNotExpireExistingRecords(TestCluster here, @TempDir Path own)
+  void importedRetentionDoesNotExpireExistingRecords(TestCluster source, @TempDir Path own)
       throws Exception {
-    RawHttps from = here.client(here.leader(), TestCluster.SUPERUSER);
+    RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"old\"}");
     post(from, "/v1/audit/retention", "{\"tenant\":\"old\",\"answers\":1}");
     try (TestCluster destination = TestCluster.ready(own, 1)) {
@@ -319,30 +319,30 @@ class TenantMoveIT {
       post(to, "/v1/tenants", "{\"name\":\"old\"}");
       destination.passes(Duration.ofDays(2));
       post(to, "/v1/tenants", "{\"name\":\"advances-log-time\"}");
-      assertThat(losses(take(to, export(from, "old", line(to, "/v1/tenants/import-key")), "", false)))
+      assertThat(losses(importChunks(to, export(from, "old", line(to, "/v1/tenants/import-key")), "", false)))
           .containsExactly("audit retention");
       EventStore store = destination.node(0).store();
       assertThat(store.log().retention(store.tenant("old").orElseThrow()).answers()).isZero();
     }
   }
 
-  private static List<String> losses(List<TenantImportAnswer> answers) {
-    return answers.stream().flatMap(part -> part.notCarried().stream()).map(Loss::what).toList();
+  private static List<String> losses(List<TenantImportAnswer> responses) {
+    return responses.stream().flatMap(chunk -> chunk.notCarried().stream()).map(Loss::what).toList();
   }
 
   @Test
-  void importSkipsLimitsOfInvalidScopes(TestCluster here) throws Exception {
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
-    TenantParts from = here.node(0).store().tenantParts();
+  void importSkipsLimitsOfInvalidScopes(TestCluster source) throws Exception {
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
+    TenantParts from = source.node(0).store().tenantParts();
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
-    try (TenantPart part = new TenantPart(
-        from.origin("misparted", here.node(0).store().state().sequence(), new byte[Origin.FILE]), 0, true,
+    try (TenantPart chunk = new TenantPart(
+        from.origin("misparted", source.node(0).store().state().sequence(), new byte[Origin.FILE]), 0, true,
         TenantDescription.NONE, new byte[0], List.of(), List.of(), TenantSettings.NONE,
         new TreeMap<>(Map.of("", limits, "a/", limits, "team-a", limits, "x".repeat(500), limits)), new byte[0])) {
-      List<byte[]> file = List.of(from.encrypt(part, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
+      List<byte[]> file = List.of(from.encrypt(chunk, ImportKey.parse(line(to, "/v1/tenants/import-key"))));
       String why = "it is not a valid secret path prefix";
       for (boolean dryRun : List.of(true, false)) {
-        assertThat(take(to, file, "", dryRun).getFirst().notCarried()).containsExactly(
+        assertThat(importChunks(to, file, "", dryRun).getFirst().notCarried()).containsExactly(
             new Loss("limits of scope ", why), new Loss("limits of scope a/", why),
             new Loss("limits of scope " + "x".repeat(500), why));
       }
@@ -351,21 +351,21 @@ class TenantMoveIT {
         .contains("\"part\":\"team-a\"").doesNotContain("\"part\":\"\"", "a/");
   }
 
-  private static List<SecretUse> uses(RawHttps who, String body) throws Exception {
-    return AuditUseCodecs.USES_ANSWER.decode(post(who, "/v1/audit/uses", body).body().getBytes(UTF_8)).uses();
+  private static List<SecretUse> uses(RawHttps client, String body) throws Exception {
+    return AuditUseCodecs.USES_ANSWER.decode(post(client, "/v1/audit/uses", body).body().getBytes(UTF_8)).uses();
   }
 
   /** Whoever has the export file may know every secret in it. */
   @Test
-  void exportCountsAsReadOfAllExistingSecrets(TestCluster here) throws Exception {
+  void exportCountsAsReadOfAllExistingSecrets(TestCluster source) throws Exception {
     String pilot = SCOPED + "leaked";
-    RawHttps admin = here.client(here.follower(), TestCluster.SUPERUSER);
+    RawHttps admin = source.client(source.follower(), TestCluster.SUPERUSER);
     put(admin, "tenants/leaked/a", "1");
     put(admin, "tenants/leaked/a", "2");
-    export(here.client(0, pilot), "leaked", line(there.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
+    export(source.client(0, pilot), "leaked", line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all access records are in the log", () -> here.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> source.node(each).unrecorded().bytes() == 0);
     }
     put(admin, "tenants/leaked/later", "1");
 
@@ -382,26 +382,26 @@ class TenantMoveIT {
   }
 
   @Test
-  void exportBeforeTenantClosureCreatesRotationDebt(TestCluster here) throws Exception {
-    RawHttps admin = here.client(here.follower(), TestCluster.SUPERUSER);
-    put(here.client(0, SCOPED + "owed"), "tenants/owed/a", "1");
-    export(admin, "owed", line(there.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
+  void exportBeforeTenantClosureCreatesRotationDebt(TestCluster source) throws Exception {
+    RawHttps admin = source.client(source.follower(), TestCluster.SUPERUSER);
+    put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "1");
+    export(admin, "owed", line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all access records are in the log", () -> here.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> source.node(each).unrecorded().bytes() == 0);
     }
     assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
     post(admin, "/v1/tenants?action=close", "{\"name\":\"owed\"}");
     assertThat(uses(admin, "{}")).filteredOn(SecretUse::exported).extracting(SecretUse::path)
         .contains("tenants/owed/a");
-    put(here.client(0, SCOPED + "owed"), "tenants/owed/a", "2");
+    put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "2");
     assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
   }
 
   @Test
-  void exportCarriesHistoryWithoutValues(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void exportCarriesHistoryWithoutValues(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.follower(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     String policy = "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^tenants/past/%s\","
         + "\"permissions\":[\"read\"]}";
     post(from, "/v1/tenants", "{\"name\":\"past\",\"policies\":[" + policy.formatted("old") + "]}");
@@ -410,12 +410,12 @@ class TenantMoveIT {
     post(from, SECRETS + "?action=destroy", "{\"path\":\"tenants/past/a\",\"versions\":[1]}");
     post(from, "/v1/tenants?action=update", "{\"name\":\"past\",\"limits\":{\"secrets\":9}}");
 
-    List<TenantImportAnswer> taken = take(to, export(from, "past", line(to, "/v1/tenants/import-key")), "", true);
+    List<TenantImportAnswer> imported = importChunks(to, export(from, "past", line(to, "/v1/tenants/import-key")), "", true);
     List<String> kinds = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     long next = 1;
-    for (TenantImportAnswer part : taken) {
-      byte[] json = part.history();
+    for (TenantImportAnswer chunk : imported) {
+      byte[] json = chunk.history();
       if (json != null) {
         AuditHistory page = AuditCodecs.HISTORY.decode(json);
         assertThat(page.first()).isEqualTo(next);
@@ -426,110 +426,110 @@ class TenantMoveIT {
         }
       }
     }
-    assertThat(next).as("the history reaches the export's position").isEqualTo(taken.getLast().position().sequence() + 1);
+    assertThat(next).as("the history reaches the export's position").isEqualTo(imported.getLast().position().sequence() + 1);
     assertThat(kinds).contains("PolicyWritten", "SecretWritten", "SecretDestroyed", "TenantChanged")
         .filteredOn("SecretWritten"::equals).hasSize(1);
     assertThat(texts).anyMatch(text -> text.contains("^tenants/past/old")).noneMatch(text -> text.contains("canary"));
   }
 
   @Test
-  void historyPageResumesAfterCursor(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void historyPageResumesAfterCursor(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.follower(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     put(from, "tenants/paged/a", "1");
-    String taker = line(to, "/v1/tenants/import-key");
-    String next = part(from, "paged", taker, "").next();
+    String recipient = line(to, "/v1/tenants/import-key");
+    String next = exportChunk(from, "paged", recipient, "").next();
     long newest = Long.parseLong(next.split("\\.")[2]);
     assertThat(next).endsWith(".HISTORY.0.");
     for (long reached : List.of(0L, 5L, newest - 1)) {
-      TenantExportAnswer page = part(from, "paged", taker, next.replace(".HISTORY.0.", ".HISTORY." + reached + "."));
-      TenantImportAnswer taken = take(to, List.of(Objects.requireNonNull(page.part())), "", true).getFirst();
-      AuditHistory history = AuditCodecs.HISTORY.decode(Objects.requireNonNull(taken.history()));
+      TenantExportAnswer page = exportChunk(from, "paged", recipient, next.replace(".HISTORY.0.", ".HISTORY." + reached + "."));
+      TenantImportAnswer imported = importChunks(to, List.of(Objects.requireNonNull(page.part())), "", true).getFirst();
+      AuditHistory history = AuditCodecs.HISTORY.decode(Objects.requireNonNull(imported.history()));
       assertThat(history.first()).isEqualTo(reached + 1);
       assertThat(history.last()).isEqualTo(newest);
       assertThat(page.next()).isEmpty();
     }
     String beyond = next.replace(".HISTORY.0.", ".HISTORY." + newest + ".");
-    assertThat(from.post("/v1/tenants/export", request("paged", taker, beyond)).status()).isEqualTo(400);
+    assertThat(from.post("/v1/tenants/export", request("paged", recipient, beyond)).status()).isEqualTo(400);
   }
 
-  private static String created(RawHttps who, String path) throws Exception {
-    return post(who, METADATA, "{\"path\":\"" + path + "\"}").body().replaceAll(",\"metadata\".*", "");
+  private static String created(RawHttps client, String path) throws Exception {
+    return post(client, METADATA, "{\"path\":\"" + path + "\"}").body().replaceAll(",\"metadata\".*", "");
   }
 
   @Test
-  void importVerifiesRecipientSignatureAndCaller(TestCluster here) throws Exception {
-    RawHttps from = here.client(here.follower(), TestCluster.SUPERUSER);
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void importVerifiesRecipientSignatureAndCaller(TestCluster source) throws Exception {
+    RawHttps from = source.client(source.follower(), TestCluster.SUPERUSER);
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     put(from, "tenants/sealed-up/a", "hidden from the way");
-    String taker = line(to, "/v1/tenants/import-key");
-    byte[] part = export(here.client(0, SCOPED + "sealed-up"), "sealed-up", taker).getFirst();
-    assertThat(new String(part, UTF_8)).doesNotContain("sealed-up", "hidden");
-    Answer foreign = from.post("/v1/tenants/import", request(part, "", false));
+    String recipient = line(to, "/v1/tenants/import-key");
+    byte[] chunk = export(source.client(0, SCOPED + "sealed-up"), "sealed-up", recipient).getFirst();
+    assertThat(new String(chunk, UTF_8)).doesNotContain("sealed-up", "hidden");
+    Answer foreign = from.post("/v1/tenants/import", request(chunk, "", false));
     assertThat(foreign.status()).isEqualTo(400);
     assertThat(foreign.header("X-Spike-Message"))
         .startsWith("the export chunk is corrupt or was encrypted for another cluster");
-    Answer other = to.post("/v1/tenants/import", request(part, line(to, "/v1/audit/key"), false));
-    assertThat(other.status()).isEqualTo(409);
-    assertThat(other.header("X-Spike-Message"))
+    Answer startTarget = to.post("/v1/tenants/import", request(chunk, line(to, "/v1/audit/key"), false));
+    assertThat(startTarget.status()).isEqualTo(409);
+    assertThat(startTarget.header("X-Spike-Message"))
         .isEqualTo("the export chunk is signed by a different log key than expected: " + line(from, "/v1/audit/key"));
-    part[part.length / 2] ^= 1;
-    assertThat(to.post("/v1/tenants/import", request(part, "", false)).status()).isEqualTo(400);
+    chunk[chunk.length / 2] ^= 1;
+    assertThat(to.post("/v1/tenants/import", request(chunk, "", false)).status()).isEqualTo(400);
 
-    String mutation = "{\"name\":\"sealed-up\",\"taker\":\"" + taker + "\"}";
+    String exportRequest = "{\"name\":\"sealed-up\",\"taker\":\"" + recipient + "\"}";
     for (String id : List.of(TestCluster.STRANGER, SCOPED + "other", SCOPED + "sealed-up/part",
         SCOPED + "sealed-up/role/auditor")) {
-      assertThat(here.client(0, id).post("/v1/tenants/export", mutation).status()).as(id).isEqualTo(401);
+      assertThat(source.client(0, id).post("/v1/tenants/export", exportRequest).status()).as(id).isEqualTo(401);
     }
     post(from, "/v1/tenants?action=close", "{\"name\":\"sealed-up\"}");
-    assertThat(from.post("/v1/tenants/export", mutation).status()).isEqualTo(401);
-    assertThat(from.post("/v1/tenants/export", mutation.replace("spike-import+", "spike-import+0")).status())
+    assertThat(from.post("/v1/tenants/export", exportRequest).status()).isEqualTo(401);
+    assertThat(from.post("/v1/tenants/export", exportRequest.replace("spike-import+", "spike-import+0")).status())
         .isEqualTo(401);
-    assertThat(there.client(0, SCOPED + "sealed-up").post("/v1/tenants/import", request(part, "", false)).status())
+    assertThat(targetCluster.client(0, SCOPED + "sealed-up").post("/v1/tenants/import", request(chunk, "", false)).status())
         .isEqualTo(401);
   }
 
   @Test
-  void importGivesOperatorNoAccessToClosedTenant(TestCluster here) throws Exception {
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
+  void importGivesOperatorNoAccessToClosedTenant(TestCluster source) throws Exception {
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
     PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.STRANGER + "$", "^.*$", List.of("read"));
-    byte[] withPolicy = crafted(here, "back-door", List.of(new MovedPolicy("planted", everything.text("back-door"))),
+    byte[] withPolicy = crafted(source, "back-door", List.of(new MovedPolicy("planted", everything.text("back-door"))),
         TenantSettings.NONE);
-    byte[] withGrant = crafted(here, "side-door", List.of(), new TenantSettings(
+    byte[] withGrant = crafted(source, "side-door", List.of(), new TenantSettings(
         Map.of(TenantSetting.CLOSED_TO_OPERATOR, 1L, TenantSetting.GRANTED_UNTIL, Long.MAX_VALUE)));
 
-    assertThat(take(to, List.of(withPolicy, withGrant), "", false).toString()).contains("cannot add policies",
+    assertThat(importChunks(to, List.of(withPolicy, withGrant), "", false).toString()).contains("cannot add policies",
         "an import cannot set it");
-    assertThat(get(there.client(0, TestCluster.STRANGER), "tenants/back-door/db", 0)).contains("access_unauthorized");
+    assertThat(get(targetCluster.client(0, TestCluster.STRANGER), "tenants/back-door/db", 0)).contains("access_unauthorized");
     assertThat(get(to, "tenants/side-door/db", 0)).contains("access_unauthorized");
   }
 
   /** A chunk that the operator of another cluster could forge. */
-  private static byte[] crafted(TestCluster here, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
-    TenantParts parts = here.shown().tenantParts();
-    try (TenantPart part = new TenantPart(parts.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
+  private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
+    TenantParts chunks = source.shown().tenantParts();
+    try (TenantPart chunk = new TenantPart(chunks.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
         TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {
-      return parts.encrypt(part, there.shown().tenantParts().importKey());
+      return chunks.encrypt(chunk, targetCluster.shown().tenantParts().importKey());
     }
   }
 
   @Test
-  void importWarnsAboutUntrustedDomain(TestCluster here) throws Exception {
-    AuditCaller pilot = new AuditCaller(here, SCOPED + "domains");
-    new AuditCaller(here, TestCluster.SUPERUSER).ok("/v1/secrets/typed/write", "{'path':'tenants/domains/db',"
+  void importWarnsAboutUntrustedDomain(TestCluster source) throws Exception {
+    AuditCaller pilot = new AuditCaller(source, SCOPED + "domains");
+    new AuditCaller(source, TestCluster.SUPERUSER).ok("/v1/secrets/typed/write", "{'path':'tenants/domains/db',"
         + "'data':{'v':'1'},'attributes':{'type':'workload','spiffeId':'spiffe://old.example/app'}}");
     pilot.allowRead("old", "spiffe://old\\\\.example/app", "tenants/domains/db");
     pilot.allowRead("re2", "spiffe://spike[.]ist/app$|^spiffe://(spike[.]ist|other[.]example)/app",
         "tenants/domains/db");
     pilot.allowRead("same", "spiffe://spike\\\\.ist/app", "tenants/domains/db");
     pilot.allowRead("any", "spiffe://.*/app", "tenants/domains/db");
-    RawHttps to = there.client(0, TestCluster.SUPERUSER);
-    List<byte[]> parts = export(pilot.client(), "domains", line(to, "/v1/tenants/import-key"));
+    RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
+    List<byte[]> chunks = export(pilot.client(), "domains", line(to, "/v1/tenants/import-key"));
 
     for (boolean dryRun : List.of(true, false)) {
-      assertThat(take(to, parts, "", dryRun)).flatMap(TenantImportAnswer::warnings).satisfiesExactly(
+      assertThat(importChunks(to, chunks, "", dryRun)).flatMap(TenantImportAnswer::warnings).satisfiesExactly(
           secret -> assertThat(secret).startsWith("secret tenants/domains/db names the trust domain old.example,"),
           policy -> assertThat(policy).startsWith("policy old names the trust domain old.example,"),
           policy -> assertThat(policy).startsWith("policy re2 names the trust domain other.example,"));

@@ -31,9 +31,9 @@ class TenantRestoreIT {
 
   /** Returns the position of the write. */
   private String put(String path, String value) throws Exception {
-    Answer answer = pilot.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
-    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
-    return answer.header("X-Spike-Position");
+    Answer response = pilot.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
+    assertThat(response.status()).as(response.body()).isEqualTo(200);
+    return response.header("X-Spike-Position");
   }
 
   private void change(String action, String path) throws Exception {
@@ -44,14 +44,14 @@ class TenantRestoreIT {
     return pilot.post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}").body();
   }
 
-  private static String mutation(String path, String to, String more) {
-    return "{\"path\":\"" + path + "\",\"to\":\"" + to + "\"" + more + "}";
+  private static String request(String path, String to, String extraFields) {
+    return "{\"path\":\"" + path + "\",\"to\":\"" + to + "\"" + extraFields + "}";
   }
 
-  private static TenantRestoreAnswer restore(RawHttps who, String mutation) throws Exception {
-    Answer answer = who.post(RESTORE, mutation);
-    assertThat(answer.status()).as(answer.body() + answer.header("X-Spike-Message")).isEqualTo(200);
-    return TenantRestoreCodecs.ANSWER.decode(answer.body().getBytes(UTF_8));
+  private static TenantRestoreAnswer restore(RawHttps client, String request) throws Exception {
+    Answer response = client.post(RESTORE, request);
+    assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
+    return TenantRestoreCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
   }
 
   @Test
@@ -67,22 +67,22 @@ class TenantRestoreIT {
     change("destroy", "tenants/back/destroyed");
     put("tenants/back-not/new", "1");
 
-    TenantRestoreAnswer told = restore(pilot, mutation("tenants/back/", then, ",\"dryRun\":true"));
-    assertThat(told.changes()).extracting(Change::path, Change::now, Change::then, Change::becomes).containsExactly(
+    TenantRestoreAnswer preview = restore(pilot, request("tenants/back/", then, ",\"dryRun\":true"));
+    assertThat(preview.changes()).extracting(Change::path, Change::now, Change::then, Change::becomes).containsExactly(
         tuple("tenants/back/changed", 2L, 1L, Becomes.WRITE),
         tuple("tenants/back/deleted", 0L, 1L, Becomes.WRITE),
         tuple("tenants/back/destroyed", 0L, 1L, Becomes.LOST),
         tuple("tenants/back/new", 2L, 0L, Becomes.DELETE));
-    assertThat(told.changes().get(2).why()).startsWith("its values were destroyed at 20");
+    assertThat(preview.changes().get(2).why()).startsWith("its values were destroyed at 20");
     assertThat(get("tenants/back/changed")).contains("\"v\":\"2\"");
 
-    TenantRestoreAnswer done = restore(pilot, mutation("tenants/back/", then, ",\"seen\":\"" + told.seen() + "\""));
+    TenantRestoreAnswer done = restore(pilot, request("tenants/back/", then, ",\"seen\":\"" + preview.seen() + "\""));
     assertThat(done.changes()).extracting(Change::written).containsExactly(3L, 2L, 0L, 0L);
     assertThat(get("tenants/back/changed")).contains("\"v\":\"1\"");
     assertThat(get("tenants/back/deleted")).contains("\"v\":\"1\"");
     assertThat(get("tenants/back/new")).contains("api_not_found");
     assertThat(get("tenants/back-not/new")).contains("\"v\":\"1\"");
-    assertThat(restore(pilot, mutation("tenants/back/", then, "")).changes()).as("a second restore has nothing left to do")
+    assertThat(restore(pilot, request("tenants/back/", then, "")).changes()).as("a second restore has nothing left to do")
         .extracting(Change::becomes).containsExactly(Becomes.LOST);
     change("undelete", "tenants/back/new");
     assertThat(get("tenants/back/new")).contains("\"v\":\"2\"");
@@ -93,9 +93,9 @@ class TenantRestoreIT {
     String then = put("tenants/meanwhile/a", "1");
     put("tenants/meanwhile/a", "2");
     put("tenants/meanwhile/b", "1");
-    TenantRestoreAnswer told = restore(pilot, mutation("tenants/meanwhile/", then, ",\"dryRun\":true"));
+    TenantRestoreAnswer preview = restore(pilot, request("tenants/meanwhile/", then, ",\"dryRun\":true"));
     put("tenants/meanwhile/a", "3");
-    List<Change> done = restore(pilot, mutation("tenants/meanwhile/", then, ",\"seen\":\"" + told.seen() + "\""))
+    List<Change> done = restore(pilot, request("tenants/meanwhile/", then, ",\"seen\":\"" + preview.seen() + "\""))
         .changes();
     assertThat(done).extracting(Change::becomes).containsExactly(Becomes.CONFLICT, Becomes.DELETE);
     assertThat(get("tenants/meanwhile/a")).contains("\"v\":\"3\"");
@@ -107,21 +107,21 @@ class TenantRestoreIT {
     put("tenants/own/team/a", "2");
     put("tenants/own/other/a", "1");
     RawHttps team = cluster.client(cluster.leader(), SCOPED + "own/team");
-    assertThat(team.post(RESTORE, mutation("tenants/own/", then, "")).status()).isEqualTo(401);
-    assertThat(team.post(RESTORE, mutation("tenants/own/other/a", then, "")).status()).isEqualTo(401);
+    assertThat(team.post(RESTORE, request("tenants/own/", then, "")).status()).isEqualTo(401);
+    assertThat(team.post(RESTORE, request("tenants/own/other/a", then, "")).status()).isEqualTo(401);
     assertThat(
-        cluster.client(0, SCOPED + "own/role/auditor").post(RESTORE, mutation("tenants/own/", then, "")).status())
+        cluster.client(0, SCOPED + "own/role/auditor").post(RESTORE, request("tenants/own/", then, "")).status())
         .isEqualTo(401);
-    assertThat(restore(team, mutation("tenants/own/team/a", then, "")).changes()).extracting(Change::written)
+    assertThat(restore(team, request("tenants/own/team/a", then, "")).changes()).extracting(Change::written)
         .containsExactly(3L);
 
     assertThat(pilot.post("/v1/tenants?action=close", "{\"name\":\"own\"}").status()).isEqualTo(200);
-    assertThat(pilot.post(RESTORE, mutation("tenants/own/", then, "")).status()).isEqualTo(401);
-    assertThat(restore(cluster.client(0, SCOPED + "own"), mutation("tenants/own/", then, "")).changes())
+    assertThat(pilot.post(RESTORE, request("tenants/own/", then, "")).status()).isEqualTo(401);
+    assertThat(restore(cluster.client(0, SCOPED + "own"), request("tenants/own/", then, "")).changes())
         .extracting(Change::path).containsExactly("tenants/own/other/a");
-    Answer wrong = pilot.post(RESTORE, mutation("tenants/", then, ""));
+    Answer wrong = pilot.post(RESTORE, request("tenants/", then, ""));
     assertThat(wrong.status()).isEqualTo(400);
-    assertThat(team.post(RESTORE, mutation("tenants/own/team/", "yesterday", "")).header("X-Spike-Message"))
+    assertThat(team.post(RESTORE, request("tenants/own/team/", "yesterday", "")).header("X-Spike-Message"))
         .startsWith("to: position 'yesterday'");
   }
 }

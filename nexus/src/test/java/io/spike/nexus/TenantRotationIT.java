@@ -51,16 +51,16 @@ class TenantRotationIT {
       for (int i = 0; i < PATHS; i++) {
         put(cluster, 0, "tenants/pepsi/large" + i, "x".repeat(40_000) + i);
       }
-      AtomicBoolean over = new AtomicBoolean();
+      AtomicBoolean finished = new AtomicBoolean();
       Tally tally = new Tally();
       var load = threads.submit(() -> {
-        for (int n = 0; !over.get(); n++) {
+        for (int n = 0; !finished.get(); n++) {
           String value = "v" + n;
-          String got = "{\"data\":{\"v\":\"" + value + "\"}}";
+          String expected = "{\"data\":{\"v\":\"" + value + "\"}}";
           int node = n % 3;
           int next = (n + 1) % 3;
-          tally.count(() -> putting(cluster, node, "tenants/pepsi/w", value), answer -> answer.status() == 200);
-          tally.count(() -> getting(cluster, next, "tenants/pepsi/w"), answer -> answer.body().equals(got));
+          tally.count(() -> sendPut(cluster, node, "tenants/pepsi/w", value), response -> response.status() == 200);
+          tally.count(() -> sendGet(cluster, next, "tenants/pepsi/w"), response -> response.body().equals(expected));
         }
       });
       Answer started = rotate(cluster, "pepsi");
@@ -74,7 +74,7 @@ class TenantRotationIT {
         int each = node;
         TestCluster.await("re-encryption has finished", () -> !tenant(cluster, each).isReencrypting());
       }
-      over.set(true);
+      finished.set(true);
       load.get();
       tally.assertNoneFailed("a rotation of a tenant's key and a change of leader");
       TestCluster.await("the old key is gone", () -> entries(cluster, "TenantKeyRetired").contains("key epoch 1"));
@@ -166,8 +166,8 @@ class TenantRotationIT {
         return system.keyEpoch() == 2 && !system.isReencrypting();
       });
       put(cluster, 0, "db", "1");
-      for (String act : new String[]{"seal", "unseal"}) {
-        assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/" + act, "{}").status()).as(act)
+      for (String action : new String[]{"seal", "unseal"}) {
+        assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/" + action, "{}").status()).as(action)
             .isEqualTo(200);
       }
       cluster.stop(0);
@@ -199,20 +199,20 @@ class TenantRotationIT {
   }
 
   private static void put(TestCluster cluster, int node, String path, String value) throws IOException {
-    Answer answer = putting(cluster, node, path, value);
-    assertThat(answer.status()).as(answer.toString()).isEqualTo(200);
+    Answer response = sendPut(cluster, node, path, value);
+    assertThat(response.status()).as(response.toString()).isEqualTo(200);
   }
 
-  private static Answer putting(TestCluster cluster, int node, String path, String value) throws IOException {
+  private static Answer sendPut(TestCluster cluster, int node, String path, String value) throws IOException {
     return cluster.client(node, TestCluster.SUPERUSER).post(SECRETS,
         "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
   }
 
   private static String get(TestCluster cluster, int node, String path) throws IOException {
-    return getting(cluster, node, path).body();
+    return sendGet(cluster, node, path).body();
   }
 
-  private static Answer getting(TestCluster cluster, int node, String path) throws IOException {
+  private static Answer sendGet(TestCluster cluster, int node, String path) throws IOException {
     return cluster.client(node, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");
   }
 }

@@ -37,35 +37,35 @@ class TenantRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private static List<TenantDetails> tenants(Answer answer) throws Exception {
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return TenantCodecs.ANSWER.decode(answer.body().getBytes(UTF_8)).tenants();
+  private static List<TenantDetails> tenants(Answer response) throws Exception {
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return TenantCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).tenants();
   }
 
-  private TenantDetails act(String action, String body) throws Exception {
+  private TenantDetails tenantAction(String action, String body) throws Exception {
     return tenants(pilot.post(TENANTS + action, body)).getFirst();
   }
 
-  private static Answer put(RawHttps who, String path) throws Exception {
-    return who.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"a\":\"b\"}}");
+  private static Answer put(RawHttps client, String path) throws Exception {
+    return client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"a\":\"b\"}}");
   }
 
   @Test
   void createAndUpdateTenantWithLimitsAndLabels(TestCluster cluster) throws Exception {
-    TenantDetails made = act("", "{\"name\":\"made\",\"class\":\"enterprise\",\"labels\":{\"Team\":\"a\"},"
+    TenantDetails created = tenantAction("", "{\"name\":\"made\",\"class\":\"enterprise\",\"labels\":{\"Team\":\"a\"},"
         + "\"limits\":{\"secrets\":10,\"value-bytes\":2000}}");
-    assertThat(made.state()).isEqualTo("active");
-    assertThat(made.tenantClass()).isEqualTo("enterprise");
-    assertThat(made.labels()).isEqualTo(Map.of("Team", "a"));
-    assertThat(made.limits()).isEqualTo(Map.of("secrets", 10L, "value-bytes", 2000L));
+    assertThat(created.state()).isEqualTo("active");
+    assertThat(created.tenantClass()).isEqualTo("enterprise");
+    assertThat(created.labels()).isEqualTo(Map.of("Team", "a"));
+    assertThat(created.limits()).isEqualTo(Map.of("secrets", 10L, "value-bytes", 2000L));
 
-    TenantDetails updated = act("?action=update",
+    TenantDetails updated = tenantAction("?action=update",
         "{\"name\":\"made\",\"limits\":{\"secrets\":0,\"policies\":3},\"closedToOperator\":true}");
     assertThat(updated.limits()).isEqualTo(Map.of("policies", 3L, "value-bytes", 2000L));
     assertThat(updated.closedToOperator()).isTrue();
     assertThat(updated.labels()).isEqualTo(Map.of("Team", "a"));
-    assertThat(act("?action=update", "{\"name\":\"made\",\"labels\":{}}").tenantClass()).isEqualTo("enterprise");
-    assertThat(act("?action=get", "{\"name\":\"made\"}").labels()).isEmpty();
+    assertThat(tenantAction("?action=update", "{\"name\":\"made\",\"labels\":{}}").tenantClass()).isEqualTo("enterprise");
+    assertThat(tenantAction("?action=get", "{\"name\":\"made\"}").labels()).isEmpty();
     assertThat(tenants(pilot.post(TENANTS + "?action=list", "{}"))).extracting(TenantDetails::name).contains("made")
         .isSorted();
 
@@ -82,59 +82,59 @@ class TenantRoutesIT {
   @Test
   void concurrentCreatesRejectOnlyDuplicates(TestCluster cluster) throws Exception {
     RawHttps leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
-    List<Future<Integer>> answers = new ArrayList<>();
+    List<Future<Integer>> responses = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < 60; i++) {
         String name = "{\"name\":\"crowd-" + i % 50 + "\"}";
-        answers.add(threads.submit(() -> leader.post(TENANTS, name).status()));
+        responses.add(threads.submit(() -> leader.post(TENANTS, name).status()));
       }
     }
-    assertThat(answers).extracting(Future::get).containsOnly(200, 409)
+    assertThat(responses).extracting(Future::get).containsOnly(200, 409)
         .areExactly(50, new Condition<>(status -> status == 200, "created"));
   }
 
   @Test
   void writeOverLimitReportsLimitAndUsage() throws Exception {
-    act("", "{\"name\":\"limited\",\"limits\":{\"secrets\":1}}");
+    tenantAction("", "{\"name\":\"limited\",\"limits\":{\"secrets\":1}}");
     assertThat(put(pilot, "tenants/limited/a").status()).isEqualTo(200);
     Answer refused = put(pilot, "tenants/limited/b");
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.body()).contains("tenant_limit_reached");
     assertThat(refused.header("X-Spike-Message"))
         .isEqualTo("the tenant has reached its limit on secrets: the limit is 1 and current usage is 1");
-    assertThat(act("", "{\"name\":\"begun\",\"policies\":[{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\","
+    assertThat(tenantAction("", "{\"name\":\"begun\",\"policies\":[{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\","
         + "\"pathPattern\":\"^tenants/begun/\",\"permissions\":[\"read\"]}]}").use()).containsEntry("policies", 1L);
-    assertThat(act("?action=get", "{\"name\":\"limited\"}").use())
+    assertThat(tenantAction("?action=get", "{\"name\":\"limited\"}").use())
         .isEqualTo(Map.of("secrets", 1L, "versions", 1L, "bytes", 64L, "policies", 0L));
   }
 
   @Test
   void rateLimitReturns429WithRetryAfter() throws Exception {
-    act("", "{\"name\":\"quick\",\"limits\":{\"requests\":1}}");
-    Answer answer = put(pilot, "tenants/quick/a");
-    for (int i = 0; i < 50 && answer.status() == 200; i++) {
-      answer = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/quick/a\"}");
+    tenantAction("", "{\"name\":\"quick\",\"limits\":{\"requests\":1}}");
+    Answer response = put(pilot, "tenants/quick/a");
+    for (int i = 0; i < 50 && response.status() == 200; i++) {
+      response = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/quick/a\"}");
     }
-    assertThat(answer.status()).isEqualTo(429);
-    assertThat(answer.header("Retry-After")).isEqualTo("1");
-    assertThat(answer.body()).contains("tenant_rate_reached");
+    assertThat(response.status()).isEqualTo(429);
+    assertThat(response.header("Retry-After")).isEqualTo("1");
+    assertThat(response.body()).contains("tenant_rate_reached");
   }
 
   @Test
   void listCountsAgainstTenantRateLimit(TestCluster cluster) throws Exception {
-    act("", "{\"name\":\"listed\",\"limits\":{\"requests\":1}}");
+    tenantAction("", "{\"name\":\"listed\",\"limits\":{\"requests\":1}}");
     for (String list : List.of("{\"prefix\":\"tenants/listed/\"}",
         "{\"prefix\":\"tenants/listed/db\",\"deep\":true}")) {
-      Answer answer = pilot.post(NAMES, list);
-      for (int i = 0; i < 50 && answer.status() == 200; i++) {
-        answer = pilot.post(NAMES, list);
+      Answer response = pilot.post(NAMES, list);
+      for (int i = 0; i < 50 && response.status() == 200; i++) {
+        response = pilot.post(NAMES, list);
       }
-      assertThat(answer.status()).isEqualTo(429);
-      assertThat(answer.body()).contains("tenant_rate_reached");
+      assertThat(response.status()).isEqualTo(429);
+      assertThat(response.body()).contains("tenant_rate_reached");
     }
-    RawHttps stranger = cluster.client(cluster.follower(), TestCluster.STRANGER);
+    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.STRANGER);
     for (int i = 0; i < 5; i++) {
-      assertThat(stranger.post(NAMES, "{\"prefix\":\"tenants/listed/\"}").status())
+      assertThat(outsider.post(NAMES, "{\"prefix\":\"tenants/listed/\"}").status())
           .as("the limit is hidden from outsiders").isEqualTo(200);
     }
   }
@@ -148,32 +148,32 @@ class TenantRoutesIT {
     String list = "{\"prefix\":\"tenants/hushed/\",\"deep\":true}";
     List<RawHttps> entitled = List.of(pilot, cluster.client(0, SCOPED + "hushed"),
         cluster.client(0, SCOPED + "hushed/role/auditor"), cluster.client(0, reader));
-    for (RawHttps who : entitled) {
-      assertThat(who.post(NAMES, list).body()).contains("tenants/hushed/db/creds");
+    for (RawHttps client : entitled) {
+      assertThat(client.post(NAMES, list).body()).contains("tenants/hushed/db/creds");
     }
-    act("?action=suspend", "{\"name\":\"hushed\"}");
-    for (RawHttps who : entitled) {
-      Answer refused = who.post(NAMES, list);
+    tenantAction("?action=suspend", "{\"name\":\"hushed\"}");
+    for (RawHttps client : entitled) {
+      Answer refused = client.post(NAMES, list);
       assertThat(refused.status()).isEqualTo(423);
       assertThat(refused.body()).contains("tenant_suspended");
     }
     assertThat(entitled.getLast().post(NAMES, "{\"prefix\":\"\",\"deep\":true}").body()).doesNotContain("hushed");
     assertThat(cluster.client(0, TestCluster.STRANGER).post(NAMES, list).status()).as("the state is hidden from outsiders")
         .isEqualTo(200);
-    act("?action=seal", "{\"name\":\"hushed\"}");
-    for (RawHttps who : entitled.subList(0, 3)) {
-      assertThat(who.post(NAMES, list).body()).contains("tenant_sealed");
+    tenantAction("?action=seal", "{\"name\":\"hushed\"}");
+    for (RawHttps client : entitled.subList(0, 3)) {
+      assertThat(client.post(NAMES, list).body()).contains("tenant_sealed");
     }
     // While the tenant is sealed its records stay in the journal, and other tests wait for an empty journal.
-    act("?action=unseal", "{\"name\":\"hushed\"}");
+    tenantAction("?action=unseal", "{\"name\":\"hushed\"}");
   }
 
   @Test
   void sealDropsTenantKeysOnAllNodes(TestCluster cluster) throws Exception {
     assertThat(put(pilot, "tenants/locked/db").status()).isEqualTo(200);
     assertThat(put(pilot, "tenants/open/db").status()).isEqualTo(200);
-    assertThat(act("?action=suspend", "{\"name\":\"locked\"}").state()).isEqualTo("suspended");
-    assertThat(act("?action=seal", "{\"name\":\"locked\"}").state()).isEqualTo("sealed");
+    assertThat(tenantAction("?action=suspend", "{\"name\":\"locked\"}").state()).isEqualTo("suspended");
+    assertThat(tenantAction("?action=seal", "{\"name\":\"locked\"}").state()).isEqualTo("sealed");
     long at = cluster.node(cluster.leader()).store().state().sequence();
     for (int i = 0; i < 3; i++) {
       EventStore store = cluster.node(i).store();
@@ -191,9 +191,9 @@ class TenantRoutesIT {
     assertThat(cluster.client(0, SCOPED + "locked").post(TENANTS + "?action=get", "{\"name\":\"locked\"}").status())
         .isEqualTo(200);
 
-    assertThat(act("?action=unseal", "{\"name\":\"locked\"}").state()).as("unsealing does not end the suspension")
+    assertThat(tenantAction("?action=unseal", "{\"name\":\"locked\"}").state()).as("unsealing does not end the suspension")
         .isEqualTo("suspended");
-    assertThat(act("?action=resume", "{\"name\":\"locked\"}").state()).isEqualTo("active");
+    assertThat(tenantAction("?action=resume", "{\"name\":\"locked\"}").state()).isEqualTo("active");
     assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}").body())
         .contains("\"a\":\"b\"");
     assertThat(pilot.post(SECRETS + "?action=list", "{}").body()).contains("tenants/locked/db");
@@ -204,15 +204,15 @@ class TenantRoutesIT {
     assertThat(put(pilot, "tenants/paused/db").status()).isEqualTo(200);
     assertThat(put(pilot, "tenants/paused-not/db").status()).isEqualTo(200);
     RawHttps own = cluster.client(cluster.leader(), SCOPED + "paused");
-    assertThat(act("?action=suspend", "{\"name\":\"paused\"}").state()).isEqualTo("suspended");
-    assertThat(act("?action=suspend", "{\"name\":\"paused\"}").state()).isEqualTo("suspended");
+    assertThat(tenantAction("?action=suspend", "{\"name\":\"paused\"}").state()).isEqualTo("suspended");
+    assertThat(tenantAction("?action=suspend", "{\"name\":\"paused\"}").state()).isEqualTo("suspended");
 
-    for (RawHttps who : List.of(pilot, own)) {
-      Answer write = put(who, "tenants/paused/db");
+    for (RawHttps client : List.of(pilot, own)) {
+      Answer write = put(client, "tenants/paused/db");
       assertThat(write.status()).isEqualTo(423);
       assertThat(write.body()).contains("tenant_suspended");
       assertThat(write.header("X-Spike-Message")).isEqualTo("the tenant is suspended");
-      assertThat(who.post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}").status()).isEqualTo(423);
+      assertThat(client.post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}").status()).isEqualTo(423);
     }
     assertThat(own.post("/v1/acl/policy?action=list", "{}").status()).isEqualTo(423);
     assertThat(cluster.client(0, TestCluster.STRANGER).post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}")
@@ -223,7 +223,7 @@ class TenantRoutesIT {
     assertThat(own.post(TENANTS + "?action=get", "{\"name\":\"paused-not\"}").status()).isEqualTo(401);
     assertThat(own.post(TENANTS + "?action=resume", "{\"name\":\"paused\"}").status()).isEqualTo(401);
 
-    assertThat(act("?action=resume", "{\"name\":\"paused\"}").state()).isEqualTo("active");
+    assertThat(tenantAction("?action=resume", "{\"name\":\"paused\"}").state()).isEqualTo("active");
     assertThat(own.post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}").body()).contains("\"a\":\"b\"");
   }
 }

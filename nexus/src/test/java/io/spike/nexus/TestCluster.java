@@ -64,11 +64,11 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private final List<KeeperServer> keepers = new ArrayList<>();
   private final List<Integer> keeperPorts;
   /** Ports on which no Keeper listens. */
-  private final List<Integer> nobodys;
+  private final List<Integer> deadKeeperPorts;
   private final List<Integer> httpPorts;
   private final List<Integer> raftPorts;
   /** Small values, because an erasure has to push a whole segment and the kept entries out of the Raft log. */
-  private final Map<String, String> more = new HashMap<>(
+  private final Map<String, String> extraVariables = new HashMap<>(
       Map.of("SPIKE_NEXUS_RAFT_SEGMENT_BYTES", "1048576", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES", "100"));
   /** The audit streams of all nodes and Keepers. */
   final List<String> told = new CopyOnWriteArrayList<>();
@@ -78,10 +78,10 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private final Map<String, ConnectionPool> pools = new ConcurrentHashMap<>();
   private volatile boolean reusing;
   private final Map<Integer, String> halts = new ConcurrentHashMap<>();
-  private volatile long needed;
-  private volatile Duration ahead = Duration.ZERO;
+  private volatile long requiredFreeBytes;
+  private volatile Duration clockOffset = Duration.ZERO;
   /** The node that cannot reach any Keeper and so stays sealed, or -1. */
-  private int cutOff = -1;
+  private int sealedNode = -1;
   /** The number of nodes in every node's member list. Each further node adds only itself. */
   private int founders;
 
@@ -93,7 +93,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     this.httpPorts = held.next(size);
     this.raftPorts = held.next(size);
     this.keeperPorts = held.next(KEEPERS);
-    this.nobodys = held.next(KEEPERS);
+    this.deadKeeperPorts = held.next(KEEPERS);
     for (int i = 0; i < KEEPERS; i++) {
       keepers.add(startKeeper(i));
     }
@@ -113,7 +113,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   /** Nodes without a root key, with additional environment variables. */
   static TestCluster uninitialized(Path data, int size, Map<String, String> variables) throws IOException {
     TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
-    cluster.more.putAll(variables);
+    cluster.extraVariables.putAll(variables);
     cluster.startAll();
     return cluster;
   }
@@ -123,7 +123,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
    */
   static TestCluster withSealed(Path data, int size, int sealed) throws Exception {
     TestCluster cluster = new TestCluster(data, size, Duration.ofHours(1));
-    cluster.cutOff = sealed;
+    cluster.sealedNode = sealed;
     cluster.startAll();
     int first = cluster.leader();
     if (first != sealed) {
@@ -145,10 +145,10 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
    * One serving node, with ports reserved for nodes that start later. The last node's zone is preferred for leadership,
    * and all Keepers share a zone.
    */
-  static TestCluster founded(Path data, int room) throws Exception {
-    TestCluster cluster = new TestCluster(data, room, Duration.ofHours(1));
-    cluster.more.put("SPIKE_NEXUS_LEADER_ZONE", "zone-" + room);
-    cluster.more.put("SPIKE_NEXUS_KEEPER_ZONES", "zone-1,zone-1,zone-1");
+  static TestCluster founded(Path data, int maxNodes) throws Exception {
+    TestCluster cluster = new TestCluster(data, maxNodes, Duration.ofHours(1));
+    cluster.extraVariables.put("SPIKE_NEXUS_LEADER_ZONE", "zone-" + maxNodes);
+    cluster.extraVariables.put("SPIKE_NEXUS_KEEPER_ZONES", "zone-1,zone-1,zone-1");
     cluster.founders = 1;
     cluster.start(0);
     cluster.bootstrap(false).run();
@@ -182,12 +182,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   /** Advances the clock that timestamps the log. Only for a single node: peers would appear to have stalled. */
   void passes(Duration time) {
-    ahead = ahead.plus(time);
+    clockOffset = clockOffset.plus(time);
   }
 
   /** Sets the free disk space that nodes started from now on require. */
   void needs(long bytes) {
-    needed = bytes;
+    requiredFreeBytes = bytes;
   }
 
   Bootstrap bootstrap(boolean force) {
@@ -224,7 +224,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   void start(int index) throws IOException {
     register(index, NexusNode.start(config(index), identity("spiffe://spike.ist/spike/nexus/" + (index + 1)),
         audit,
-        settings -> settings.withFreeSpaceMin(needed).withClock(() -> Instant.now().plus(ahead))
+        settings -> settings.withFreeSpaceMin(requiredFreeBytes).withClock(() -> Instant.now().plus(clockOffset))
             .withHalt((message, cause) -> halted(index, message, cause))));
   }
 
@@ -314,7 +314,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
       Map<String, String> variables = new HashMap<>(Map.of("SPIKE_NEXUS_VAULT_PORT", "127.0.0.1:0",
           "SPIKE_NEXUS_JWT_AUDIENCE", JWT_AUDIENCE, "SPIKE_NEXUS_JWT_TENANT", JWT_TENANT, "SPIKE_NEXUS_HEALTH_PORT",
           "0"));
-      variables.putAll(more);
+      variables.putAll(extraVariables);
       variables.putAll(Map.of(
           "SPIKE_NEXUS_TLS_PORT", "127.0.0.1:" + httpPorts.get(index),
           "SPIKE_NEXUS_DATA_DIR", data.resolve("nexus-" + (index + 1)).toString(),
@@ -322,8 +322,8 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
           "SPIKE_NEXUS_ZONE", "zone-" + (index + 1),
           "SPIKE_NEXUS_MEMBERS", members.toString(),
           "SPIKE_NEXUS_CLUSTER", group.toString(),
-          "SPIKE_NEXUS_KEEPER_PEERS", index == cutOff
-              ? urls(nobodys)
+          "SPIKE_NEXUS_KEEPER_PEERS", index == sealedNode
+              ? urls(deadKeeperPorts)
               : urls(keeperPorts)));
       return NexusConfig.read(List.of(), variables);
     } catch (ConfigException e) {

@@ -75,12 +75,12 @@ class TypedSecretsIT {
     return client(workload(name));
   }
 
-  private static Answer post(RawHttps who, Endpoint<?, ?> endpoint, String body, String... headers) throws IOException {
-    return who.post(endpoint.target(), body.replace('\'', '"'), headers);
+  private static Answer post(RawHttps client, Endpoint<?, ?> endpoint, String body, String... headers) throws IOException {
+    return client.post(endpoint.target(), body.replace('\'', '"'), headers);
   }
 
-  private static <R> R call(RawHttps who, Endpoint<?, R> endpoint, String body, String... headers) throws Exception {
-    return endpoint.responseCodec().decode(ok(post(who, endpoint, body, headers)).bytes());
+  private static <R> R call(RawHttps client, Endpoint<?, R> endpoint, String body, String... headers) throws Exception {
+    return endpoint.responseCodec().decode(ok(post(client, endpoint, body, headers)).bytes());
   }
 
   private static Answer ok(Answer response) {
@@ -88,9 +88,9 @@ class TypedSecretsIT {
     return response;
   }
 
-  private static Answer write(RawHttps who, String path, String attributes, String rest, String... headers)
+  private static Answer write(RawHttps client, String path, String attributes, String rest, String... headers)
       throws IOException {
-    return post(who, SecretEndpoints.WRITE_TYPED, "{'path':'" + path + "','attributes':" + attributes + rest + "}",
+    return post(client, SecretEndpoints.WRITE_TYPED, "{'path':'" + path + "','attributes':" + attributes + rest + "}",
         headers);
   }
 
@@ -102,27 +102,27 @@ class TypedSecretsIT {
     return call(admin, SecretEndpoints.READ_METADATA, "{'path':'" + path + "'}").secret();
   }
 
-  private Answer vault(RawHttps who, String method, String route, String body) throws IOException {
-    return who.text(method, "/v1/secret/" + route + "/clusters/prod/namespaces/web/secrets/db",
+  private Answer vault(RawHttps client, String method, String route, String body) throws IOException {
+    return client.text(method, "/v1/secret/" + route + "/clusters/prod/namespaces/web/secrets/db",
         body.replace('\'', '"'), "X-Vault-Namespace: " + tenant);
   }
 
   /** One read through every route that returns values. */
-  private List<Answer> reads(RawHttps who) throws IOException {
+  private List<Answer> reads(RawHttps client) throws IOException {
     String request = "{'path':'" + path + "'}";
-    return List.of(post(who, SecretEndpoints.GET_SECRET, request),
-        post(who, SecretEndpoints.GET_SECRET, "{'path':'" + path + "','version':1}"),
-        post(who, SecretEndpoints.READ_JSON, request), post(who, SecretEndpoints.READ_TYPED, request),
-        vault(who, "GET", "data", ""),
-        who.text("GET", "/secrets/db", "", "X-Tenant: " + tenant, "X-Cluster: prod", "X-Namespace: web"));
+    return List.of(post(client, SecretEndpoints.GET_SECRET, request),
+        post(client, SecretEndpoints.GET_SECRET, "{'path':'" + path + "','version':1}"),
+        post(client, SecretEndpoints.READ_JSON, request), post(client, SecretEndpoints.READ_TYPED, request),
+        vault(client, "GET", "data", ""),
+        client.text("GET", "/secrets/db", "", "X-Tenant: " + tenant, "X-Cluster: prod", "X-Namespace: web"));
   }
 
-  private void assertReadable(RawHttps who) throws IOException {
-    assertThat(reads(who)).allSatisfy(response -> assertThat(ok(response).body()).contains("s3cret"));
+  private void assertReadable(RawHttps client) throws IOException {
+    assertThat(reads(client)).allSatisfy(response -> assertThat(ok(response).body()).contains("s3cret"));
   }
 
-  private Answer readAsOf(RawHttps who, String moment) throws IOException {
-    return post(who, SecretEndpoints.GET_SECRET, "{'path':'" + path + "'}", "X-Spike-As-Of: " + moment);
+  private Answer readAsOf(RawHttps client, String moment) throws IOException {
+    return post(client, SecretEndpoints.GET_SECRET, "{'path':'" + path + "'}", "X-Spike-As-Of: " + moment);
   }
 
   @Test
@@ -207,9 +207,9 @@ class TypedSecretsIT {
     WhyAnswer why = call(admin, AuditEndpoints.AUDIT_WHY, "{'reference':'" + tenant + "'}");
     assertThat(why.rule()).isEqualTo(WorkloadBinding.DENIAL);
     assertThat(why.allowedNow()).isFalse();
-    WhoCanAnswer who = call(admin, AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + path + "'}");
-    assertThat(who.identities()).extracting(WhoCanAnswer.Able::actor).doesNotContain(workload("other"));
-    assertThat(who.patterns()).extracting(WhoCanAnswer.Admitting::pattern)
+    WhoCanAnswer client = call(admin, AuditEndpoints.AUDIT_WHO_CAN, "{'path':'" + path + "'}");
+    assertThat(client.identities()).extracting(WhoCanAnswer.Able::actor).doesNotContain(workload("other"));
+    assertThat(client.patterns()).extracting(WhoCanAnswer.Admitting::pattern)
         .containsOnly("^" + shopId.replace(".", "\\.") + "$");
   }
 
@@ -245,8 +245,8 @@ class TypedSecretsIT {
     }
   }
 
-  private void assertRefused(RawHttps who, String code) throws IOException {
-    assertThat(reads(who)).allSatisfy(response -> {
+  private void assertRefused(RawHttps client, String code) throws IOException {
+    assertThat(reads(client)).allSatisfy(response -> {
       assertThat(response.status()).isEqualTo(403);
       assertThat(response.body()).contains(code).doesNotContain("s3cret");
     });
@@ -330,11 +330,11 @@ class TypedSecretsIT {
     assertThat(info().lastUpdated()).isAfter(updated);
   }
 
-  private List<String> search(RawHttps who, String fields, String... headers) throws Exception {
+  private List<String> search(RawHttps client, String fields, String... headers) throws Exception {
     List<String> names = new ArrayList<>();
     String after = "";
     do {
-      SearchSecretsResponse page = call(who, SecretEndpoints.SEARCH_SECRETS,
+      SearchSecretsResponse page = call(client, SecretEndpoints.SEARCH_SECRETS,
           "{'prefix':'" + folder + "','limit':2,'after':'" + after.replace("\u0001", "\\u0001") + "'" + fields + "}",
           headers);
       page.secrets().forEach(secret -> names.add(secret.path().substring(folder.length())));

@@ -108,9 +108,9 @@ class VaultClientsIT {
   }
 
   private Answer call(int status, String method, String path, String body, String... headers) throws IOException {
-    Answer answer = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text(method, "/v1/" + path, body, headers);
-    assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isEqualTo(status);
-    return answer;
+    Answer response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text(method, "/v1/" + path, body, headers);
+    assertThat(response.status()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
+    return response;
   }
 
   @Test
@@ -138,9 +138,9 @@ class VaultClientsIT {
 
   @Test
   void orphanTokenIsCreatedAndRevoked() throws Exception {
-    String made = call(200, "POST", "auth/token/create-orphan", "{\"ttl\":\"5m\"}").body();
-    assertThat(made).contains("\"orphan\":true");
-    String token = made.replaceAll("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
+    String created = call(200, "POST", "auth/token/create-orphan", "{\"ttl\":\"5m\"}").body();
+    assertThat(created).contains("\"orphan\":true");
+    String token = created.replaceAll("(?s).*\"client_token\":\"([^\"]+)\".*", "$1");
     assertThat(driver(token).auth().lookupSelf().getCreationTTL()).isEqualTo(300);
     call(204, "POST", "auth/token/revoke-orphan", "{\"token\":\"" + token + "\"}");
     call(403, "POST", "auth/token/lookup", "{\"token\":\"" + token + "\"}");
@@ -167,7 +167,7 @@ class VaultClientsIT {
   @Test
   void springVaultReadsAndWritesVersions() throws Exception {
     VaultTemplate vault = new VaultTemplate(VaultEndpoint.from(cluster.vaultAddress(0)),
-        new JdkClientHttpRequestFactory(cluster.plainClient()), () -> new TokenAuthentication(token0()).login());
+        new JdkClientHttpRequestFactory(cluster.plainClient()), () -> new TokenAuthentication(uncheckedToken()).login());
     VaultVersionedKeyValueOperations secrets = vault.opsForVersionedKeyValue("secret");
     // Spring sends a % as part of the name, and rejects one that is not followed by two hexadecimal digits.
     for (String path : List.of("spring/plain", "spring/with space/x", "spring/100%25", "spring/dots.in.name")) {
@@ -213,7 +213,7 @@ class VaultClientsIT {
     return Prerequisites.start(python).waitFor();
   }
 
-  private String token0() {
+  private String uncheckedToken() {
     try {
       return token();
     } catch (Exception e) {

@@ -22,30 +22,30 @@ class VaultKvApiIT {
   private static final String SPIKE = "/v1/store/secrets";
 
   private RawHttps superuser;
-  private RawHttps stranger;
+  private RawHttps outsider;
 
   @BeforeEach
   void clients(TestCluster cluster) {
     superuser = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
-    stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/vault");
+    outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/vault");
   }
 
   private Answer call(int status, String method, String path, String body, String... headers) throws IOException {
-    Answer answer = superuser.text(method, "/v1/" + path, body, headers);
-    assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isEqualTo(status);
-    return answer;
+    Answer response = superuser.text(method, "/v1/" + path, body, headers);
+    assertThat(response.status()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
+    return response;
   }
 
-  private static RawJson in(Answer answer, String... names) throws Exception {
-    RawJson value = RawJson.parse(answer.body().getBytes(StandardCharsets.UTF_8));
+  private static RawJson member(Answer response, String... names) throws Exception {
+    RawJson value = RawJson.parse(response.body().getBytes(StandardCharsets.UTF_8));
     for (String name : names) {
       value = Objects.requireNonNull(value.members().get(name), name);
     }
     return value;
   }
 
-  private static String text(Answer answer, String... names) throws Exception {
-    return in(answer, names).text();
+  private static String text(Answer response, String... names) throws Exception {
+    return member(response, names).text();
   }
 
   @Test
@@ -180,7 +180,7 @@ class VaultKvApiIT {
     assertThat(call(404, "GET", "secret/metadata/vf/gone", "").body()).isEqualTo("{\"errors\":[]}");
     assertThat(text(call(200, "POST", "secret/data/vf/gone", "{\"data\":{},\"options\":{\"cas\":0}}"), "data",
         "version")).as("numbering continues").isEqualTo("4");
-    assertThat(in(call(200, "GET", "secret/metadata/vf/gone", ""), "data", "versions").members()).containsOnlyKeys("4");
+    assertThat(member(call(200, "GET", "secret/metadata/vf/gone", ""), "data", "versions").members()).containsOnlyKeys("4");
   }
 
   @Test
@@ -195,13 +195,13 @@ class VaultKvApiIT {
     assertThat(text(call(400, "POST", "secret/data/vf/terms", "{\"data\":{}}"), "errors"))
         .isEqualTo("[\"check-and-set parameter required for this call\"]");
     for (int i = 0; i < 3; i++) {
-      Answer made = call(200, "POST", "secret/data/vf/terms",
+      Answer created = call(200, "POST", "secret/data/vf/terms",
           "{\"data\":{\"i\":" + i + "},\"options\":{\"cas\":" + i + "}}");
-      assertThat(text(made, "data", "deletion_time")).as("the version has an expiry time").endsWith("Z");
-      assertThat(text(made, "data", "custom_metadata")).isEqualTo("{\"n\":\"5\",\"owner\":\"a\"}");
+      assertThat(text(created, "data", "deletion_time")).as("the version has an expiry time").endsWith("Z");
+      assertThat(text(created, "data", "custom_metadata")).isEqualTo("{\"n\":\"5\",\"owner\":\"a\"}");
     }
     Answer full = call(200, "GET", "secret/metadata/vf/terms", "");
-    assertThat(in(full, "data", "versions").members()).containsOnlyKeys("2", "3");
+    assertThat(member(full, "data", "versions").members()).containsOnlyKeys("2", "3");
     assertThat(text(full, "data", "oldest_version")).isEqualTo("2");
     assertThat(text(full, "data", "max_versions")).isEqualTo("2");
     assertThat(text(full, "data", "cas_required")).isEqualTo("true");
@@ -214,8 +214,8 @@ class VaultKvApiIT {
     call(204, "PUT", "secret/metadata/vf/terms",
         "{\"custom_metadata\":null,\"max_versions\":0,\"cas_required\":false,\"delete_version_after\":\"0s\"}");
     assertThat(text(call(200, "GET", "secret/metadata/vf/terms", ""), "data", "custom_metadata")).isEqualTo("null");
-    for (String no : List.of("\"-1s\"", "9999999999", "\"99999999999h\"", "\"soon\"")) {
-      call(400, "PUT", "secret/metadata/vf/terms", "{\"delete_version_after\":" + no + "}");
+    for (String rejected : List.of("\"-1s\"", "9999999999", "\"99999999999h\"", "\"soon\"")) {
+      call(400, "PUT", "secret/metadata/vf/terms", "{\"delete_version_after\":" + rejected + "}");
     }
     assertThat(call(400, "PUT", "secret/metadata/vf/terms", "{\"custom_metadata\":{\"\":\"x\"}}").body())
         .contains("length of key \\\"\\\" is 0 but must be 0 \\u003c len(key) \\u003c= 128");
@@ -312,7 +312,7 @@ class VaultKvApiIT {
         .isEqualTo(all);
     call(204, "DELETE", "secret/metadata/vfl/b", "");
     assertThat(text(call(200, "LIST", "secret/metadata/vfl", ""), "data", "keys")).isEqualTo("[\"a\",\"a/\",\"c/\"]");
-    assertThat(stranger.text("LIST", "/v1/secret/metadata/vfl", "").status()).as("never 404").isEqualTo(403);
+    assertThat(outsider.text("LIST", "/v1/secret/metadata/vfl", "").status()).as("never 404").isEqualTo(403);
   }
 
   @Test
@@ -358,14 +358,14 @@ class VaultKvApiIT {
 
   @Test
   void unauthorizedCallerGets403Never404() throws Exception {
-    Answer no = stranger.text("GET", "/v1/secret/data/vf/not-there", "");
-    assertThat(no.status()).isEqualTo(403);
-    assertThat(text(no, "errors")).isEqualTo("[\"1 error occurred:\\n\\t* permission denied\\n\\n\"]");
-    assertThat(stranger.text("GET", "/v1/kv/data/x", "").status()).isEqualTo(403);
+    Answer rejected = outsider.text("GET", "/v1/secret/data/vf/not-there", "");
+    assertThat(rejected.status()).isEqualTo(403);
+    assertThat(text(rejected, "errors")).isEqualTo("[\"1 error occurred:\\n\\t* permission denied\\n\\n\"]");
+    assertThat(outsider.text("GET", "/v1/kv/data/x", "").status()).isEqualTo(403);
     assertThat(call(404, "GET", "kv/data/x", "").body()).contains("no handler for route \\\"kv/data/x\\\"");
     assertThat(call(404, "POST", "transit/encrypt/x", "{}").body()).contains("KV version 2 at secret/");
     assertThat(call(404, "GET", "secret/x", "").body()).contains("Invalid path for a versioned K/V secrets engine");
-    assertThat(text(stranger.text("POST", "/v1/sys/capabilities-self", "{\"paths\":[\"secret/data/x\"]}"), "data",
+    assertThat(text(outsider.text("POST", "/v1/sys/capabilities-self", "{\"paths\":[\"secret/data/x\"]}"), "data",
         "capabilities")).isEqualTo("[\"deny\"]");
     assertThat(text(call(200, "POST", "sys/capabilities-self", "{\"path\":\"secret/data/x\"}"), "capabilities"))
         .isEqualTo("[\"root\"]");
@@ -376,10 +376,10 @@ class VaultKvApiIT {
   void capabilitiesMatchActualPermissions(TestCluster cluster) throws Exception {
     String id = TestCluster.STRANGER + "/capable";
     RawHttps workload = cluster.client(cluster.leader(), id);
-    for (String right : List.of("read", "write", "list")) {
-      call(200, "POST", "secret/data/vfc/" + right + "/x", "{\"data\":{}}");
-      assertThat(superuser.post("/v1/acl/policy", "{\"name\":\"vfc-" + right + "\",\"spiffeidPattern\":\"^" + id
-          + "$\",\"pathPattern\":\"^vfc/" + right + "/\",\"permissions\":[\"" + right + "\"]}").status())
+    for (String permission : List.of("read", "write", "list")) {
+      call(200, "POST", "secret/data/vfc/" + permission + "/x", "{\"data\":{}}");
+      assertThat(superuser.post("/v1/acl/policy", "{\"name\":\"vfc-" + permission + "\",\"spiffeidPattern\":\"^" + id
+          + "$\",\"pathPattern\":\"^vfc/" + permission + "/\",\"permissions\":[\"" + permission + "\"]}").status())
           .isEqualTo(200);
     }
     Map<String, String> words = Map.of("GET", "read", "POST", "update", "LIST", "list", "DELETE", "delete");
@@ -389,11 +389,11 @@ class VaultKvApiIT {
       for (String folder : List.of("read", "write", "list", "none")) {
         String[] parts = path.split(" ");
         String secret = "secret/" + parts[0] + "/vfc/" + folder + "/x";
-        String can = text(workload.text("POST", "/v1/sys/capabilities-self", "{\"path\":\"" + secret + "\"}"), "data",
+        String capabilities = text(workload.text("POST", "/v1/sys/capabilities-self", "{\"path\":\"" + secret + "\"}"), "data",
             "capabilities");
         for (String method : List.of(parts).subList(1, parts.length)) {
           int status = workload.text(method, "/v1/" + secret, "{\"data\":{},\"versions\":[9]}").status();
-          assertThat(can.contains("\"" + words.get(method) + "\"")).as("%s %s: %s, %s", method, secret, can, status)
+          assertThat(capabilities.contains("\"" + words.get(method) + "\"")).as("%s %s: %s, %s", method, secret, capabilities, status)
               .isEqualTo(status != 403);
           permitted += status == 403 ? 0 : 1;
         }
@@ -404,7 +404,7 @@ class VaultKvApiIT {
 
   @Test
   void unsupportedRoutesNameAlternative() throws Exception {
-    Map<String, String> instead = Map.ofEntries(Map.entry("sys/unseal", "'spike' command"),
+    Map<String, String> alternatives = Map.ofEntries(Map.entry("sys/unseal", "'spike' command"),
         Map.entry("sys/storage/raft/configuration", "'spike' command"), Map.entry("sys/audit/file", "'spike audit'"),
         Map.entry("sys/policies/acl/x", "'spike policy'"), Map.entry("sys/policy", "'spike policy'"),
         Map.entry("sys/leases/revoke", "no leases"), Map.entry("sys/auth/approle", "JWT-SVID"),
@@ -412,12 +412,12 @@ class VaultKvApiIT {
         Map.entry("auth/token/accessors", "with the token itself"),
         Map.entry("cubbyhole/response", "the only secrets engine"),
         Map.entry("identity/entity/id", "the only secrets engine"));
-    for (Map.Entry<String, String> each : instead.entrySet()) {
+    for (Map.Entry<String, String> each : alternatives.entrySet()) {
       String path = each.getKey();
       for (String method : List.of("GET", "LIST", "PUT", "DELETE")) {
-        Answer no = stranger.text(method, "/v1/" + path, "");
-        assertThat(no.status()).as(path).isEqualTo(403);
-        assertThat(no.body()).startsWith("{\"errors\":[\"2 errors occurred:\\n\\t* permission denied\\n\\t* ")
+        Answer rejected = outsider.text(method, "/v1/" + path, "");
+        assertThat(rejected.status()).as(path).isEqualTo(403);
+        assertThat(rejected.body()).startsWith("{\"errors\":[\"2 errors occurred:\\n\\t* permission denied\\n\\t* ")
             .contains(each.getValue());
       }
       if (!path.endsWith("/login")) {
@@ -438,7 +438,7 @@ class VaultKvApiIT {
     assertThat(call(400, "LIST", "sys/namespaces", "").body()).contains("namespaces are SPIKE tenants");
     for (String method : List.of("GET", "PUT", "DELETE")) {
       assertThat(call(400, method, "sys/namespaces/team", "").body()).contains("'spike tenant'");
-      assertThat(stranger.text(method, "/v1/sys/namespaces/team", "").status()).isEqualTo(400);
+      assertThat(outsider.text(method, "/v1/sys/namespaces/team", "").status()).isEqualTo(400);
     }
   }
 

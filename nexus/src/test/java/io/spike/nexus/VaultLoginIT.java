@@ -117,9 +117,9 @@ class VaultLoginIT {
   void childTokenRejectsRestrictionsAndExpiresWithParent() throws Exception {
     String login = text(cluster.client(0, TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "").body(), "auth",
         "client_token");
-    for (String less : List.of("{\"policies\":[\"read-only\"]}", "{\"policies\":\"read-only\"}",
+    for (String restriction : List.of("{\"policies\":[\"read-only\"]}", "{\"policies\":\"read-only\"}",
         "{\"num_uses\":1}")) {
-      HttpResponse<String> refused = call(0, "POST", "auth/token/create", less, "X-Vault-Token", login);
+      HttpResponse<String> refused = call(0, "POST", "auth/token/create", restriction, "X-Vault-Token", login);
       assertThat(refused.statusCode()).isEqualTo(400);
       assertThat(refused.body()).contains(": omit ");
     }
@@ -142,11 +142,11 @@ class VaultLoginIT {
         {"\"renewable\":false,\"explicit_max_ttl\":\"20m\",\"ttl\":\"10m\"", "600"},
         {"\"renewable\":false,\"explicit_max_ttl\":\"10m\",\"ttl\":\"20m\"", "600"},
         {"\"renewable\":false", "3600"}}) {
-      String made = call(0, "POST", "auth/token/create", "{" + each[0] + "}", "X-Vault-Token", login).body();
+      String created = call(0, "POST", "auth/token/create", "{" + each[0] + "}", "X-Vault-Token", login).body();
       int length = Integer.parseInt(each[1]);
-      assertThat(Integer.parseInt(text(made, "auth", "lease_duration"))).as(each[0]).isBetween(length - 100, length);
-      assertThat(text(made, "auth", "renewable")).as(each[0]).isEqualTo("false");
-      String token = text(made, "auth", "client_token");
+      assertThat(Integer.parseInt(text(created, "auth", "lease_duration"))).as(each[0]).isBetween(length - 100, length);
+      assertThat(text(created, "auth", "renewable")).as(each[0]).isEqualTo("false");
+      String token = text(created, "auth", "client_token");
       String renewed = call(0, "POST", "auth/token/renew-self", "{\"increment\":\"1h\"}", "X-Vault-Token", token)
           .body();
       assertThat(Integer.parseInt(text(renewed, "auth", "lease_duration"))).as(each[0]).isLessThanOrEqualTo(length);
@@ -201,8 +201,8 @@ class VaultLoginIT {
     assertThat(call(0, "GET", "sys/health?standbyok=true", "", "X-Vault-Token", "s.bad").statusCode()).isEqualTo(200);
     assertThat(call(0, "POST", "auth/cert/login", "").body()).contains("no client certificate found");
     assertThat(call(0, "GET", "../health", "").statusCode()).as("no other API is reachable").isNotEqualTo(200);
-    Answer spikes = cluster.client(0, TestCluster.SUPERUSER).text("GET", "/v1/auth/token/lookup-self", "");
-    assertThat(text(spikes.body(), "data", "type")).as("a certificate is enough").isEqualTo("batch");
+    Answer certOnly = cluster.client(0, TestCluster.SUPERUSER).text("GET", "/v1/auth/token/lookup-self", "");
+    assertThat(text(certOnly.body(), "data", "type")).as("a certificate is enough").isEqualTo("batch");
   }
 
   @Test

@@ -32,9 +32,9 @@ class WatchRouteIT {
 
   /** Returns the position of the write. */
   private static String write(TestCluster cluster, String target, String body) throws IOException {
-    Answer answer = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return answer.header("X-Spike-Position");
+    Answer response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return response.header("X-Spike-Position");
   }
 
   private static String put(TestCluster cluster, String path) throws IOException {
@@ -47,7 +47,7 @@ class WatchRouteIT {
   }
 
   /** The next line that is not a heartbeat. */
-  private static String told(Lines lines) throws IOException {
+  private static String nextChange(Lines lines) throws IOException {
     while (true) {
       String line = Objects.requireNonNull(lines.next());
       if (line.contains(",")) {
@@ -64,16 +64,16 @@ class WatchRouteIT {
       assertThat(lines.next()).isEqualTo("{\"position\":\"" + begin + "\"}");
       put(cluster, "watched/abc");
       String second = put(cluster, "watched/a");
-      assertThat(told(lines)).startsWith("{\"position\":\"" + second + "\",\"time\":\"20")
+      assertThat(nextChange(lines)).startsWith("{\"position\":\"" + second + "\",\"time\":\"20")
           .endsWith("\"kind\":\"SecretWritten\",\"path\":\"watched/a\",\"versions\":[1]}");
       String gone = write(cluster, SECRETS + "?action=delete", "{\"path\":\"watched/a/one\",\"versions\":[1]}");
-      assertThat(told(lines)).startsWith("{\"position\":\"" + gone)
+      assertThat(nextChange(lines)).startsWith("{\"position\":\"" + gone)
           .endsWith("\"kind\":\"SecretDeleted\",\"path\":\"watched/a/one\",\"versions\":[1]}");
     }
     try (Lines again = cluster.client(cluster.leader(), TestCluster.SUPERUSER)
         .lines(WATCH + "?path=watched/a/&from=" + begin)) {
       again.next();
-      assertThat(told(again)).as("changes since the start position").contains("SecretDeleted", "watched/a/one");
+      assertThat(nextChange(again)).as("changes since the start position").contains("SecretDeleted", "watched/a/one");
     }
   }
 
@@ -87,11 +87,11 @@ class WatchRouteIT {
       put(cluster, "unheard/x");
       put(cluster, "tenants/heard/x");
       put(cluster, "heard/x");
-      assertThat(told(lines)).contains("\"path\":\"heard/x\"");
+      assertThat(nextChange(lines)).contains("\"path\":\"heard/x\"");
       write(cluster, "/v1/acl/policy?action=delete", "{\"id\":\"watching\"}");
       put(cluster, "heard/x");
       put(cluster, "end/of/heard");
-      assertThat(told(lines)).contains("\"path\":\"end/of/heard\"");
+      assertThat(nextChange(lines)).contains("\"path\":\"end/of/heard\"");
     }
   }
 
@@ -103,31 +103,31 @@ class WatchRouteIT {
     String begin = allow(cluster, "revoked-elsewhere", id, "elsewhere/.*");
     RawHttps client = cluster.client(cluster.follower(), id);
     try (Lines ended = client.lines(WATCH + "?path=revoked/a");
-        Lines goesOn = client.lines(WATCH + "?path=revoked");
+        Lines surviving = client.lines(WATCH + "?path=revoked");
         Lines never = client.lines(WATCH + "?path=never")) {
       ended.next();
-      goesOn.next();
+      surviving.next();
       never.next();
       put(cluster, "revoked/a/x");
-      assertThat(told(ended)).contains("\"path\":\"revoked/a/x\"");
+      assertThat(nextChange(ended)).contains("\"path\":\"revoked/a/x\"");
       String revocation = write(cluster, "/v1/acl/policy?action=delete", "{\"id\":\"revoked\"}");
       String end = "{\"position\":\"" + revocation + "\",\"err\":\"access_unauthorized\"}";
-      assertThat(told(ended)).isEqualTo(end);
+      assertThat(nextChange(ended)).isEqualTo(end);
       assertThat(ended.reader().readLine()).isEmpty();
       assertThat(ended.reader().readLine()).as("the last chunk").isEqualTo("0");
       try (Lines resumed = cluster.client(cluster.leader(), id).lines(WATCH + "?path=revoked/a&from=" + begin)) {
         resumed.next();
-        assertThat(told(resumed)).as("when resumed on another node from an earlier position").isEqualTo(end);
+        assertThat(nextChange(resumed)).as("when resumed on another node from an earlier position").isEqualTo(end);
       }
 
-      told(goesOn);
+      nextChange(surviving);
       put(cluster, "revoked/b/x");
-      assertThat(told(goesOn)).contains("\"path\":\"revoked/b/x\"");
+      assertThat(nextChange(surviving)).contains("\"path\":\"revoked/b/x\"");
       String narrowed = allow(cluster, "revoked-too", id, "other/.*");
-      assertThat(told(goesOn)).as("a narrowed policy ends it too").contains(narrowed, "access_unauthorized");
+      assertThat(nextChange(surviving)).as("a narrowed policy ends it too").contains(narrowed, "access_unauthorized");
       allow(cluster, "never", id, "never/.*");
       put(cluster, "never/x");
-      assertThat(told(never)).as("a watch that never had permission stays open").contains("\"path\":\"never/x\"");
+      assertThat(nextChange(never)).as("a watch that never had permission stays open").contains("\"path\":\"never/x\"");
     }
     Answer denials = cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/query",
         "{\"actor\":\"" + id + "\",\"outcome\":\"denied\"}");
@@ -145,7 +145,7 @@ class WatchRouteIT {
       Answer closed = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/closing")
           .post("/v1/tenants?action=close", "{\"name\":\"closing\"}");
       assertThat(closed.status()).as(closed.header("X-Spike-Message")).isEqualTo(200);
-      assertThat(told(lines)).contains("access_unauthorized");
+      assertThat(nextChange(lines)).contains("access_unauthorized");
     }
   }
 
@@ -168,25 +168,25 @@ class WatchRouteIT {
     String begin = put(cluster, "tenants/watch-shut/one");
     put(cluster, "tenants/watch-shut/two");
     RawHttps operator = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
-    String ofOne = WATCH + "?path=tenants/watch-shut&from=" + begin;
-    for (String[] act : new String[][]{{"suspend", "resume"}, {"seal", "unseal"}}) {
-      write(cluster, "/v1/tenants?action=" + act[0], "{\"name\":\"watch-shut\"}");
-      put(cluster, "while/" + act[0]);
+    String tenantWatch = WATCH + "?path=tenants/watch-shut&from=" + begin;
+    for (String[] actions : new String[][]{{"suspend", "resume"}, {"seal", "unseal"}}) {
+      write(cluster, "/v1/tenants?action=" + actions[0], "{\"name\":\"watch-shut\"}");
+      put(cluster, "while/" + actions[0]);
       try (Lines all = operator.lines(WATCH + "?from=" + begin)) {
-        String told = "";
-        while (!told.contains("while/" + act[0])) {
-          told += Objects.requireNonNull(all.next());
+        String received = "";
+        while (!received.contains("while/" + actions[0])) {
+          received += Objects.requireNonNull(all.next());
         }
-        assertThat(told).doesNotContain("tenants/watch-shut");
+        assertThat(received).doesNotContain("tenants/watch-shut");
       }
-      Answer refused = operator.get(ofOne);
+      Answer refused = operator.get(tenantWatch);
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("X-Spike-Message")).isEqualTo("the watched tenant is currently unavailable");
 
-      write(cluster, "/v1/tenants?action=" + act[1], "{\"name\":\"watch-shut\"}");
-      try (Lines lines = operator.lines(ofOne)) {
+      write(cluster, "/v1/tenants?action=" + actions[1], "{\"name\":\"watch-shut\"}");
+      try (Lines lines = operator.lines(tenantWatch)) {
         lines.next();
-        assertThat(told(lines)).contains("\"path\":\"tenants/watch-shut/two\"");
+        assertThat(nextChange(lines)).contains("\"path\":\"tenants/watch-shut/two\"");
       }
     }
   }
@@ -206,7 +206,7 @@ class WatchRouteIT {
       cluster.node(2).store().seal();
       cluster.awaitServing();
       try (Lines all = cluster.client(2, TestCluster.SUPERUSER).lines(WATCH + "?from=" + begin)) {
-        assertThat(told(all)).as("another node has the keys").contains("\"path\":\"tenants/held/db\"");
+        assertThat(nextChange(all)).as("another node has the keys").contains("\"path\":\"tenants/held/db\"");
       }
 
       for (int i = 0; i < 3; i++) {
@@ -220,8 +220,8 @@ class WatchRouteIT {
         all.next();
         revoked.next();
         cluster.startAgain(2);
-        assertThat(told(all)).as("no node has the keys").contains("\"path\":\"behind\"");
-        assertThat(told(revoked)).contains("access_unauthorized");
+        assertThat(nextChange(all)).as("no node has the keys").contains("\"path\":\"behind\"");
+        assertThat(nextChange(revoked)).contains("access_unauthorized");
       }
     }
   }
@@ -231,9 +231,9 @@ class WatchRouteIT {
     try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
       // With a threshold of one, the shard is the key.
       TenantKeyRequest request = new TenantKeyRequest(tenant, 1, new TreeMap<>(Map.of(1, key.copy())));
-      Answer answer = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant)
+      Answer response = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant)
           .post("/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST.encode(request), UTF_8));
-      assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
+      assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     }
     TestCluster.await("all nodes have the key", () -> IntStream.range(0, 3).allMatch(i -> {
       EventStore store = cluster.node(i).store();
@@ -253,10 +253,10 @@ class WatchRouteIT {
       allow(cluster, "of-the-system", TestCluster.STRANGER, "some");
       cluster.client(0, pilot).post("/v1/acl/policy", "{\"name\":\"of-a\",\"spiffeidPattern\":\"^spiffe://a/b$\","
           + "\"pathPattern\":\"^x$\",\"permissions\":[\"read\"]}");
-      assertThat(told(own))
+      assertThat(nextChange(own))
           .endsWith("\"kind\":\"PolicyWritten\",\"tenant\":\"watch-a\",\"policy\":\"of-a\",\"versions\":[1]}");
-      assertThat(told(all)).contains("\"policy\":\"of-the-system\"").doesNotContain("tenant");
-      assertThat(told(all)).contains("\"policy\":\"of-a\"");
+      assertThat(nextChange(all)).contains("\"policy\":\"of-the-system\"").doesNotContain("tenant");
+      assertThat(nextChange(all)).contains("\"policy\":\"of-a\"");
     }
   }
 

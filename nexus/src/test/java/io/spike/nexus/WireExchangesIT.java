@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class WireExchangesIT {
 
-  private static final int MIN = 250;
+  private static final int MIN_EXCHANGES = 250;
   private static final String ROLES = "spiffe://spike.ist/spike/";
   private static final Map<String, String> CALLERS = Map.of("superuser", TestCluster.SUPERUSER, "stranger",
       TestCluster.STRANGER, "app", "spiffe://spike.ist/workload/app", "lite", ROLES + "workload/role/lite",
@@ -42,21 +42,21 @@ class WireExchangesIT {
   private Path directory = Path.of("");
 
   /** Values captured from responses, which later exchanges refer to by name. */
-  private final Map<String, String> seen = new HashMap<>();
+  private final Map<String, String> captures = new HashMap<>();
 
   @TestFactory
   Stream<DynamicTest> exchangesMatchRecording() throws Exception {
-    return on(TestCluster.ready(directory, 1), "exchanges.txt");
+    return replay(TestCluster.ready(directory, 1), "exchanges.txt");
   }
 
   @TestFactory
   Stream<DynamicTest> liteModeExchangesMatchRecording() throws Exception {
     TestCluster cluster = TestCluster.uninitialized(directory, 1, TestCluster.LITE);
     cluster.leader();
-    return on(cluster, "exchanges-lite.txt");
+    return replay(cluster, "exchanges-lite.txt");
   }
 
-  private Stream<DynamicTest> on(TestCluster cluster, String file) {
+  private Stream<DynamicTest> replay(TestCluster cluster, String file) {
     return WireExchange.of(file).stream().map(exchange -> dynamicTest(exchange.name(), () -> run(cluster, exchange)))
         .onClose(cluster::close);
   }
@@ -64,41 +64,41 @@ class WireExchangesIT {
   private void run(TestCluster cluster, WireExchange exchange) throws IOException {
     if (exchange.status() == 0) {
       // The client may still be writing when the server rejects its certificate and closes the connection.
-      assertThatThrownBy(() -> asked(cluster, exchange)).isInstanceOfAny(SSLHandshakeException.class,
+      assertThatThrownBy(() -> send(cluster, exchange)).isInstanceOfAny(SSLHandshakeException.class,
           SocketException.class);
       return;
     }
-    Answer answer = asked(cluster, exchange);
+    Answer response = send(cluster, exchange);
     boolean head = exchange.method().equals("HEAD");
     if (head) {
-      assertThat(answer.body()).isEmpty();
+      assertThat(response.body()).isEmpty();
     } else {
-      exchange.authorize(answer.body(), seen);
+      exchange.assertResponse(response.body(), captures);
     }
-    assertThat(answer.status()).isEqualTo(exchange.status());
-    assertThat(answer.header("Content-Type")).isEqualTo(TYPES.get(exchange.type()));
-    assertThat(answer.header("Content-Length"))
-        .isEqualTo(Integer.toString(head ? exchange.answer().length() : answer.bytes().length));
+    assertThat(response.status()).isEqualTo(exchange.status());
+    assertThat(response.header("Content-Type")).isEqualTo(TYPES.get(exchange.type()));
+    assertThat(response.header("Content-Length"))
+        .isEqualTo(Integer.toString(head ? exchange.expectedBody().length() : response.bytes().length));
     if (exchange.type().isEmpty()) {
-      assertThat(answer.header("Cache-Control")).isEqualTo("no-store, no-cache, must-revalidate, private");
-      assertThat(answer.header("Pragma")).isEqualTo("no-cache");
-      assertThat(answer.header("Expires")).isEqualTo("0");
+      assertThat(response.header("Cache-Control")).isEqualTo("no-store, no-cache, must-revalidate, private");
+      assertThat(response.header("Pragma")).isEqualTo("no-cache");
+      assertThat(response.header("Expires")).isEqualTo("0");
     }
   }
 
-  private Answer asked(TestCluster cluster, WireExchange exchange) throws IOException {
+  private Answer send(TestCluster cluster, WireExchange exchange) throws IOException {
     String caller = Objects.requireNonNull(CALLERS.get(exchange.caller()), exchange.caller());
     Matcher keeper = KEEPER.matcher(exchange.target());
     RawHttps client = keeper.matches()
         ? cluster.keeperClient(Integer.parseInt(keeper.group(1)) - 1, caller)
         : cluster.client(0, caller);
     String target = keeper.matches() ? keeper.group(2) : exchange.target();
-    byte[] body = exchange.sent(seen);
-    List<String> how = exchange.how();
-    if (how.contains("broken")) {
-      return client.broken(target, how.contains("octets") ? OCTETS : "application/json", body);
+    byte[] body = exchange.requestBody(captures);
+    List<String> bodyOptions = exchange.bodyOptions();
+    if (bodyOptions.contains("broken")) {
+      return client.broken(target, bodyOptions.contains("octets") ? OCTETS : "application/json", body);
     }
-    if (how.contains("octets")) {
+    if (bodyOptions.contains("octets")) {
       return client.octets(target, body);
     }
     return body.length == 0 && !exchange.method().equals("POST")
@@ -110,6 +110,6 @@ class WireExchangesIT {
   void exchangeCountDoesNotShrink() {
     int all = WireExchange.of("exchanges.txt").size() + WireExchange.of("exchanges-lite.txt").size();
     System.out.println(all + " wire exchanges as recorded");
-    assertThat(all).isGreaterThanOrEqualTo(MIN);
+    assertThat(all).isGreaterThanOrEqualTo(MIN_EXCHANGES);
   }
 }

@@ -36,7 +36,7 @@ class AuthorizerTest {
   private record Policy(String tenant, @Nullable Permission permission) {}
 
   /** The permission that SPIKE requires for an operation, or null if no policy can allow it. */
-  private static @Nullable Permission wanted(Operation operation) {
+  private static @Nullable Permission requiredPermission(Operation operation) {
     return switch (operation) {
       case SECRET_PUT -> Permission.PUT;
       case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_TERMS, TENANT_TERMS, POLICY_PUT,
@@ -63,30 +63,30 @@ class AuthorizerTest {
     };
   }
 
-  private static boolean isOfOneSecret(Operation operation) {
+  private static boolean targetsOneSecret(Operation operation) {
     return EnumSet.of(Operation.SECRET_PUT, Operation.SECRET_GET, Operation.SECRET_DELETE, Operation.SECRET_UNDELETE,
         Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_TERMS, Operation.SECRET_SUBKEYS)
         .contains(operation);
   }
 
   private static String resource(Operation operation, String tenant) {
-    if (isOfOneSecret(operation)) {
+    if (targetsOneSecret(operation)) {
       return tenant.isEmpty() ? "db/creds" : "tenants/" + tenant + "/db/creds";
     }
     if (operation == Operation.POLICY_LINT && !tenant.isEmpty()) {
       return "tenants/" + tenant + "/" + ReservedPaths.ACL;
     }
-    return isOfCipher(operation)
+    return isCipherOperation(operation)
         ? ReservedPaths.CIPHER
         : operation == Operation.SECRET_LIST ? ReservedPaths.SECRETS : ReservedPaths.ACL;
   }
 
-  private static boolean isOfCipher(Operation operation) {
+  private static boolean isCipherOperation(Operation operation) {
     return operation == Operation.CIPHER_ENCRYPT || operation == Operation.CIPHER_DECRYPT;
   }
 
   /** A built-in role, the scope of a tenant, or neither. */
-  private record Who(@Nullable Role role, @Nullable Scope scope) {
+  private record Subject(@Nullable Role role, @Nullable Scope scope) {
     String id() {
       return role != null
           ? "spiffe://spike.ist" + role.path()
@@ -98,7 +98,7 @@ class AuthorizerTest {
   }
 
   /** Operations that anyone may start. Listings and watches authorize each name individually. */
-  private static boolean isForAnybody(Operation operation) {
+  private static boolean isOpenToAll(Operation operation) {
     return operation == Operation.HEALTH_READ || operation == Operation.CHECKPOINT_READ
         || operation == Operation.SECRET_NAMES || operation == Operation.OFFER_READ
         || operation == Operation.WATCH
@@ -115,10 +115,10 @@ class AuthorizerTest {
   }
 
   private static boolean expectedInScope(Scope scope, Operation operation, String tenant, Policy policy) {
-    if (isForAnybody(operation) || isAudit(operation)) {
+    if (isOpenToAll(operation) || isAudit(operation)) {
       return true;
     }
-    if (isOfCipher(operation)) {
+    if (isCipherOperation(operation)) {
       return !scope.auditor() && policy.tenant.isEmpty()
           && (policy.permission == Permission.EXECUTE || policy.permission == Permission.SUPER);
     }
@@ -132,24 +132,24 @@ class AuthorizerTest {
         .contains(operation)) {
       return !scope.auditor();
     }
-    boolean own = !isOfOneSecret(operation) || tenant.equals(scope.tenant());
+    boolean own = !targetsOneSecret(operation) || tenant.equals(scope.tenant());
     return own && (scope.auditor()
         ? operation == Operation.SECRET_METADATA || operation == Operation.POLICY_EXPLAIN
-        : wanted(operation) != null);
+        : requiredPermission(operation) != null);
   }
 
-  private static boolean expected(Who who, Operation operation, String tenant, Policy policy) {
-    if (who.scope != null) {
-      return expectedInScope(who.scope, operation, tenant, policy);
+  private static boolean expected(Subject subject, Operation operation, String tenant, Policy policy) {
+    if (subject.scope != null) {
+      return expectedInScope(subject.scope, operation, tenant, policy);
     }
-    Role role = who.role;
+    Role role = subject.role;
     if (role == Role.AUDITOR) {
-      return isAudit(operation) || isForAnybody(operation)
+      return isAudit(operation) || isOpenToAll(operation)
           || EnumSet
               .of(Operation.CLUSTER_READ, Operation.TENANT_LIST, Operation.SECRET_METADATA, Operation.POLICY_EXPLAIN)
               .contains(operation);
     }
-    if (isForAnybody(operation)) {
+    if (isOpenToAll(operation)) {
       return true;
     }
     if (operation == Operation.BOOTSTRAP_VERIFY) {
@@ -161,24 +161,24 @@ class AuthorizerTest {
     if (operation == Operation.OPERATOR_RESTORE || operation == Operation.BACKUP_RESTORE) {
       return role == Role.RESTORE;
     }
-    if (role == Role.SUPERUSER || role == Role.LITE && isOfCipher(operation)) {
+    if (role == Role.SUPERUSER || role == Role.LITE && isCipherOperation(operation)) {
       return true;
     }
-    Permission wanted = wanted(operation);
-    boolean permits = wanted != null && (policy.permission == wanted || policy.permission == Permission.SUPER
-        || (policy.permission == Permission.WRITE && wanted == Permission.PUT));
-    boolean reaches = policy.tenant.isEmpty() || isOfOneSecret(operation) && policy.tenant.equals(tenant);
+    Permission required = requiredPermission(operation);
+    boolean permits = required != null && (policy.permission == required || policy.permission == Permission.SUPER
+        || (policy.permission == Permission.WRITE && required == Permission.PUT));
+    boolean reaches = policy.tenant.isEmpty() || targetsOneSecret(operation) && policy.tenant.equals(tenant);
     return permits && reaches && role != Role.LITE;
   }
 
   @Test
   void decisionsMatchSpikeTruthTable() {
     Roles roles = Roles.from(Map.of());
-    List<Who> callers = new ArrayList<>(List.of(new Who(null, null)));
-    Arrays.stream(Role.values()).forEach(role -> callers.add(new Who(role, null)));
+    List<Subject> callers = new ArrayList<>(List.of(new Subject(null, null)));
+    Arrays.stream(Role.values()).forEach(role -> callers.add(new Subject(role, null)));
     for (String tenant : List.of("pepsi", "coke")) {
-      callers.add(new Who(null, new Scope("tenants/" + tenant, false)));
-      callers.add(new Who(null, new Scope("tenants/" + tenant, true)));
+      callers.add(new Subject(null, new Scope("tenants/" + tenant, false)));
+      callers.add(new Subject(null, new Scope("tenants/" + tenant, true)));
     }
     List<Policy> policies = new ArrayList<>(List.of(new Policy("", null)));
     for (String tenant : TENANTS.keySet()) {
@@ -187,15 +187,15 @@ class AuthorizerTest {
     int cells = 0;
     int allowed = 0;
     for (Policy policy : policies) {
-      Authorizer authorizer = new Authorizer(roles, inForce(policy), _ -> Optional.empty());
-      for (Who who : callers) {
+      Authorizer authorizer = new Authorizer(roles, lookupWith(policy), _ -> Optional.empty());
+      for (Subject subject : callers) {
         for (Operation operation : Operation.values()) {
           for (String tenant : TENANTS.keySet()) {
-            Access access = new Access(principal(who.id()), operation, resource(operation, tenant));
+            Access access = new Access(principal(subject.id()), operation, resource(operation, tenant));
             AuthorizationDecision decision = authorizer.authorize(access, LogState.EMPTY);
             assertThat(decision instanceof AuthorizationDecision.Allowed)
-                .as("%s, %s of '%s' under %s", who, operation, tenant, policy)
-                .isEqualTo(expected(who, operation, tenant, policy));
+                .as("%s, %s of '%s' under %s", subject, operation, tenant, policy)
+                .isEqualTo(expected(subject, operation, tenant, policy));
             cells++;
             allowed += decision instanceof AuthorizationDecision.Allowed ? 1 : 0;
           }
@@ -208,25 +208,25 @@ class AuthorizerTest {
         .println("truth table of authorization: " + cells + " cells, " + allowed + " of them allowed, none wrong");
   }
 
-  private static Authorizer.PolicyLookup inForce(Policy policy) {
+  private static Authorizer.PolicyLookup lookupWith(Policy policy) {
     ActivePolicies policies = new ActivePolicies();
     if (policy.permission != null) {
       ActivePolicy active = new ActivePolicy("p", 1, 1, 1, 1, new PolicyText("^spiffe://spike\\.ist/.*$", "^.*$",
           List.of(policy.permission), policy.tenant.isEmpty() ? PatternForm.FULL : PatternForm.INNER));
       policies.set(TENANTS.getOrDefault(policy.tenant, -1), PolicySet.of(policy.tenant, List.of(active)));
     }
-    return (caller, path, wanted) -> policies.allowing(caller, path,
+    return (caller, path, required) -> policies.allowing(caller, path,
         TENANTS.entrySet().stream().filter(t -> path.startsWith("tenants/" + t.getKey() + "/")).findFirst()
             .map(Map.Entry::getValue).orElse(0),
-        wanted);
+        required);
   }
 
   @Test
   void policyCannotWidenScope() {
-    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), inForce(new Policy("", Permission.SUPER)),
+    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), lookupWith(new Policy("", Permission.SUPER)),
         _ -> Optional.empty());
     for (boolean auditor : new boolean[]{false, true}) {
-      SpiffeId peer = SpiffeId.parse(new Who(null, new Scope("tenants/pepsi", auditor)).id());
+      SpiffeId peer = SpiffeId.parse(new Subject(null, new Scope("tenants/pepsi", auditor)).id());
       for (String path : List.of("db", "tenants/pepsi-archive/db", "tenants/coke/db", "tenants/pepsi",
           "tenants/Pepsi/db",
           ReservedPaths.ACL, ReservedPaths.SECRETS, ReservedPaths.CIPHER, "tenants/pepsi/db")) {
@@ -251,22 +251,22 @@ class AuthorizerTest {
   void nestedScopeNeverExceedsItsTenant() {
     for (Policy policy : List.of(new Policy("", null), new Policy("", Permission.SUPER),
         new Policy("pepsi", Permission.SUPER))) {
-      Authorizer authorizer = new Authorizer(Roles.from(Map.of()), inForce(policy), _ -> Optional.empty());
+      Authorizer authorizer = new Authorizer(Roles.from(Map.of()), lookupWith(policy), _ -> Optional.empty());
       for (String role : List.of("", "/role/auditor")) {
         Principal whole = principal("spiffe://spike.ist/spike/pilot/scope/tenants/pepsi" + role);
-        Principal part = principal("spiffe://spike.ist/spike/pilot/scope/tenants/pepsi/db" + role);
+        Principal nested = principal("spiffe://spike.ist/spike/pilot/scope/tenants/pepsi/db" + role);
         for (Operation operation : Operation.values()) {
           for (String resource : List.of("tenants/pepsi/db/creds", "tenants/pepsi/dbs/creds", "tenants/coke/db/creds",
               "db/creds",
               ReservedPaths.ACL, ReservedPaths.SECRETS, ReservedPaths.CIPHER)) {
-            boolean allowed = authorizer.authorize(new Access(part, operation, resource),
+            boolean allowed = authorizer.authorize(new Access(nested, operation, resource),
                 LogState.EMPTY) instanceof AuthorizationDecision.Allowed;
-            boolean ofWhole = authorizer.authorize(new Access(whole, operation, resource),
+            boolean allowedForTenant = authorizer.authorize(new Access(whole, operation, resource),
                 LogState.EMPTY) instanceof AuthorizationDecision.Allowed;
-            assertThat(allowed && !ofWhole).as("%s of %s", operation, resource).isFalse();
+            assertThat(allowed && !allowedForTenant).as("%s of %s", operation, resource).isFalse();
             if (operation.isOfOneSecret()) {
-              assertThat(allowed).isEqualTo(ofWhole && resource.equals("tenants/pepsi/db/creds"));
-            } else if (resource.equals(ReservedPaths.CIPHER) && isOfCipher(operation)) {
+              assertThat(allowed).isEqualTo(allowedForTenant && resource.equals("tenants/pepsi/db/creds"));
+            } else if (resource.equals(ReservedPaths.CIPHER) && isCipherOperation(operation)) {
               assertThat(allowed).isFalse();
             }
           }
@@ -277,12 +277,12 @@ class AuthorizerTest {
 
   @Test
   void invalidScopeIsDeniedDespitePolicies() {
-    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), inForce(new Policy("", Permission.SUPER)),
+    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), lookupWith(new Policy("", Permission.SUPER)),
         _ -> Optional.empty());
     for (String path : List.of("pepsi/role/superuser", "pepsi/role/auditr", "Pepsi", "pepsi_2")) {
       SpiffeId peer = SpiffeId.parse("spiffe://spike.ist/spike/pilot/scope/tenants/" + path);
       for (Operation operation : Operation.values()) {
-        boolean open = isForAnybody(operation);
+        boolean open = isOpenToAll(operation);
         for (String tenant : TENANTS.keySet()) {
           assertThat(
               authorizer.authorize(new Access(authorizer.principal(peer), operation, resource(operation, tenant)),
@@ -297,9 +297,9 @@ class AuthorizerTest {
   @Test
   void superRequiresSuperuserOrSuperPolicy() {
     Roles roles = Roles.from(Map.of());
-    Access of = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
+    Access access = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     for (Permission permission : Permission.values()) {
-      assertThat(new Authorizer(roles, inForce(new Policy("", permission)), _ -> Optional.empty()).authorizeSuper(of))
+      assertThat(new Authorizer(roles, lookupWith(new Policy("", permission)), _ -> Optional.empty()).authorizeSuper(access))
           .isInstanceOf(permission == Permission.SUPER
               ? AuthorizationDecision.Allowed.class
               : AuthorizationDecision.Denied.class);
@@ -314,11 +314,11 @@ class AuthorizerTest {
   void liteWorkloadMayOnlyExecuteCipher() {
     SpiffeId lite = SpiffeId.parse("spiffe://spike.ist" + Role.LITE.path());
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), _ -> Optional.empty());
-    for (Permission wanted : Permission.values()) {
+    for (Permission required : Permission.values()) {
       for (String path : List.of(ReservedPaths.CIPHER, ReservedPaths.CIPHER + "/", "db")) {
         assertThat(
-            authorizer.authorize(authorizer.principal(lite), path, wanted, inForce(new Policy("", Permission.SUPER))))
-            .isInstanceOf(wanted == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER)
+            authorizer.authorize(authorizer.principal(lite), path, required, lookupWith(new Policy("", Permission.SUPER))))
+            .isInstanceOf(required == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER)
                 ? AuthorizationDecision.Allowed.class
                 : AuthorizationDecision.Denied.class);
       }
@@ -327,12 +327,12 @@ class AuthorizerTest {
 
   @Test
   void decisionNamesPolicyOrMissingPermission() {
-    Access of = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
+    Access access = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     Roles roles = Roles.from(Map.of());
-    assertThat(new Authorizer(roles, inForce(new Policy("", Permission.READ)), _ -> Optional.empty()).authorize(of,
+    assertThat(new Authorizer(roles, lookupWith(new Policy("", Permission.READ)), _ -> Optional.empty()).authorize(access,
         LogState.EMPTY))
         .isEqualTo(new AuthorizationDecision.Allowed("policy p version 1"));
-    assertThat(new Authorizer(roles, inForce(new Policy("", Permission.WRITE)), _ -> Optional.empty()).authorize(of,
+    assertThat(new Authorizer(roles, lookupWith(new Policy("", Permission.WRITE)), _ -> Optional.empty()).authorize(access,
         LogState.EMPTY))
         .isEqualTo(new AuthorizationDecision.Denied("no policy allows read", false));
   }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A query by operation name finds both successful and denied requests. */
 class OperationWordsTest {
 
-  private static final Set<EntryKind> BY_NODES_THEMSELVES = EnumSet.of(EntryKind.SHARDS_DISTRIBUTED,
+  private static final Set<EntryKind> INTERNAL_KINDS = EnumSet.of(EntryKind.SHARDS_DISTRIBUTED,
       EntryKind.FEATURE_LEVEL_RAISED, EntryKind.KEYS_REWRAPPED, EntryKind.ROOT_ROTATION_CLOSED,
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_ERASED,
       EntryKind.TENANT_PAYLOADS_ERASED, EntryKind.TENANT_ERASURE_CERTIFIED, EntryKind.SECRET_PRUNED,
@@ -35,7 +35,7 @@ class OperationWordsTest {
   @ParameterizedTest
   @EnumSource
   void entryKindMapsToWritingOperation(EntryKind kind) {
-    assertThat(WORDS.contains(OperationWords.of(kind))).isEqualTo(!BY_NODES_THEMSELVES.contains(kind));
+    assertThat(WORDS.contains(OperationWords.of(kind))).isEqualTo(!INTERNAL_KINDS.contains(kind));
   }
 
   private static String changed(TenantSetting setting, long value) {
@@ -51,11 +51,11 @@ class OperationWordsTest {
         .containsExactly(Operation.TENANT_SUSPEND.word(), Operation.TENANT_RESUME.word(), Operation.TENANT_SEAL.word(),
             Operation.TENANT_UNSEAL.word(), Operation.TENANT_CLOSE.word(), Operation.TENANT_OPEN.word(),
             Operation.TENANT_BREAK_GLASS.word(), Operation.TENANT_UPDATE.word());
-    MetadataEvent note = new MetadataEvent.NoteWritten();
-    assertThat(List.of(OperationWords.of(note, MetadataFields.name("a")), OperationWords.of(note, MetadataFields.ALL),
-        OperationWords.of(note, TokenExpiry.name("a"))))
+    MetadataEvent metadata = new MetadataEvent.NoteWritten();
+    assertThat(List.of(OperationWords.of(metadata, MetadataFields.name("a")), OperationWords.of(metadata, MetadataFields.ALL),
+        OperationWords.of(metadata, TokenExpiry.name("a"))))
         .containsExactly(Operation.SECRET_TERMS.word(), Operation.TENANT_TERMS.word(), Operation.TOKEN_CHANGE.word());
-    assertThat(OperationWords.of(note, MountTable.NAME)).isEqualTo(Operation.MOUNT_CHANGE.word());
+    assertThat(OperationWords.of(metadata, MountTable.NAME)).isEqualTo(Operation.MOUNT_CHANGE.word());
     assertThat(List.of(OperationWords.of(moved(2), "acme"), OperationWords.of(moved(0), "acme")))
         .containsExactly(Operation.TENANT_HOLD_KEY.word(), Operation.TENANT_RETURN_KEY.word());
   }

@@ -25,13 +25,13 @@ class BackupCatalogTest {
   Path directory;
   private Path target;
   private Path file;
-  private BackupCatalog kept;
+  private BackupCatalog catalog;
 
   @BeforeEach
   void prepare() throws IOException {
     target = Files.createDirectory(directory.resolve("target"));
     file = Files.writeString(directory.resolve("file"), "backup");
-    kept = new BackupCatalog(new DirectoryTarget(target), "ab-", 2);
+    catalog = new BackupCatalog(new DirectoryTarget(target), "ab-", 2);
   }
 
   @Test
@@ -54,7 +54,7 @@ class BackupCatalogTest {
     fail(1);
     Path missing = directory.resolve("missing");
     assertThatThrownBy(
-        () -> kept.add(START.plusSeconds(2), new LogPosition(1, 2), missing, missing, InputStream::close))
+        () -> catalog.add(START.plusSeconds(2), new LogPosition(1, 2), missing, missing, InputStream::close))
         .isInstanceOf(IOException.class);
     assertThat(names()).containsExactly("ab-20260101T000001Z-1.1.backup");
     fail(3);
@@ -73,7 +73,7 @@ class BackupCatalogTest {
 
   @Test
   void futureDatedBackupNeitherCountsNorDisplacesLaterOne() throws Exception {
-    kept = new BackupCatalog(new DirectoryTarget(target), "ab-", 1);
+    catalog = new BackupCatalog(new DirectoryTarget(target), "ab-", 1);
     add(1, 5, InputStream::close);
     add(100, 5, InputStream::close);
     assertThat(names()).containsExactly("ab-20260101T000140Z-1.5.backup", "ab-20260101T000140Z-1.5.backup.proven");
@@ -89,7 +89,7 @@ class BackupCatalogTest {
   @Test
   void partialUploadIsDeletedBeforeNextBackup() throws Exception {
     Files.writeString(target.resolve("ab-20260101T000002Z-1.2.backup.partial"), "bac");
-    assertThatThrownBy(() -> kept.add(START, new LogPosition(1, 3), directory.resolve("missing"), file,
+    assertThatThrownBy(() -> catalog.add(START, new LogPosition(1, 3), directory.resolve("missing"), file,
         InputStream::close)).isInstanceOf(IOException.class);
     assertThat(names()).isEmpty();
   }
@@ -99,7 +99,7 @@ class BackupCatalogTest {
   }
 
   private void add(int second, int sequence, BackupCatalog.Proof proof) throws Exception {
-    kept.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
+    catalog.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
         Files.write(directory.resolve("mark"), new byte[0]), proof);
   }
 
@@ -115,6 +115,6 @@ class BackupCatalogTest {
   }
 
   private Optional<Instant> newest() throws Exception {
-    return kept.list(START.plusSeconds(60)).entries().stream().map(ProvenBackups.Entry::time).findFirst();
+    return catalog.list(START.plusSeconds(60)).entries().stream().map(ProvenBackups.Entry::time).findFirst();
   }
 }

@@ -15,20 +15,20 @@ class RetryScheduleTest {
 
   @Test
   void failuresBackOffUpToMaxDelay() throws Exception {
-    RetrySchedule tries = new RetrySchedule(Duration.ofMinutes(1), Duration.ofMinutes(5), () -> now.toNanos());
-    List<Long> tried = new ArrayList<>();
+    RetrySchedule schedule = new RetrySchedule(Duration.ofMinutes(1), Duration.ofMinutes(5), () -> now.toNanos());
+    List<Long> attempts = new ArrayList<>();
     for (long minute = 0; minute < 20; minute++) {
       now = Duration.ofMinutes(minute);
-      assertThatThrownBy(() -> tries.run(() -> {
-        tried.add(now.toMinutes());
+      assertThatThrownBy(() -> schedule.run(() -> {
+        attempts.add(now.toMinutes());
         throw new IOException("no");
       })).hasMessage("no");
     }
-    assertThat(tried).containsExactly(0L, 1L, 3L, 7L, 12L, 17L);
+    assertThat(attempts).containsExactly(0L, 1L, 3L, 7L, 12L, 17L);
 
     now = now.plus(Duration.ofMinutes(5));
-    tries.run(() -> tried.add(-1L));
-    tries.run(() -> tried.add(-2L));
-    assertThat(tried).endsWith(-1L, -2L);
+    schedule.run(() -> attempts.add(-1L));
+    schedule.run(() -> attempts.add(-2L));
+    assertThat(attempts).endsWith(-1L, -2L);
   }
 }

@@ -13,47 +13,47 @@ class DiskForecastTest {
   private static final long GIB = 1L << 30;
   private static final long HOUR = 3600;
 
-  private final DiskForecast room = new DiskForecast();
+  private final DiskForecast forecast = new DiskForecast();
 
   @Test
   void ampleSpaceGivesNoWarning() {
-    room.note(0, 80 * GIB, 100 * GIB);
-    room.note(HOUR, 80 * GIB, 100 * GIB);
-    assertThat(room.warning()).isEmpty();
-    assertThat(room.isNearlyFull()).isFalse();
+    forecast.note(0, 80 * GIB, 100 * GIB);
+    forecast.note(HOUR, 80 * GIB, 100 * GIB);
+    assertThat(forecast.warning()).isEmpty();
+    assertThat(forecast.isNearlyFull()).isFalse();
   }
 
   @Test
   void fillingDiskWarnsDaysAhead() {
     for (int second = 0; second <= 2 * HOUR; second += 10) {
-      room.note(second, 80 * GIB - second * GIB / HOUR, 100 * GIB);
+      forecast.note(second, 80 * GIB - second * GIB / HOUR, 100 * GIB);
     }
     // A gibibyte an hour, and 78 are left.
-    assertThat(room.warning())
+    assertThat(forecast.warning())
         .contains("its disk has 78.0 GiB free (78 %), and will be full in about 3 days");
-    assertThat(room.isNearlyFull()).isFalse();
+    assertThat(forecast.isNearlyFull()).isFalse();
   }
 
   @Test
   void lowSpaceWarnsAtAnyGrowthRate() {
-    room.note(0, 14 * GIB, 100 * GIB);
-    assertThat(room.warning()).contains("its disk has 14.0 GiB free (14 %)");
-    assertThat(room.isNearlyFull()).isFalse();
-    room.note(HOUR, 4 * GIB, 100 * GIB);
-    assertThat(room.isNearlyFull()).isTrue();
+    forecast.note(0, 14 * GIB, 100 * GIB);
+    assertThat(forecast.warning()).contains("its disk has 14.0 GiB free (14 %)");
+    assertThat(forecast.isNearlyFull()).isFalse();
+    forecast.note(HOUR, 4 * GIB, 100 * GIB);
+    assertThat(forecast.isNearlyFull()).isTrue();
   }
 
   @Test
   void statusAndWarningBothUseFasterRate() {
-    room.noteStoreGrowth(GIB);
-    room.note(0, 97 * GIB, 200 * GIB);
+    forecast.noteStoreGrowth(GIB);
+    forecast.note(0, 97 * GIB, 200 * GIB);
     assertThat(storeLine()).isEqualTo("; the disk of nexus-2 will be full in about 97 days");
-    assertThat(room.warning()).isEmpty();
+    assertThat(forecast.warning()).isEmpty();
 
     // Something else fills the disk thirteen times as fast.
-    room.note(24 * HOUR, 84 * GIB, 200 * GIB);
+    forecast.note(24 * HOUR, 84 * GIB, 200 * GIB);
     assertThat(storeLine()).endsWith("will be full in about 6 days");
-    assertThat(room.warning().orElseThrow()).endsWith("will be full in about 6 days");
+    assertThat(forecast.warning().orElseThrow()).endsWith("will be full in about 6 days");
   }
 
   /**
@@ -61,7 +61,7 @@ class DiskForecastTest {
    * space that fills slowly.
    */
   private String storeLine() {
-    byte[] current = facts(80 * GIB, room.left().orElseThrow().toSeconds()).encode();
+    byte[] current = facts(80 * GIB, forecast.left().orElseThrow().toSeconds()).encode();
     return ClusterReport
         .firstFullDisk(Map.of("nexus-1", NodeStatus.decode(Arrays.copyOf(current, current.length - Long.BYTES)),
             "nexus-2", NodeStatus.decode(current), "nexus-3", facts(GIB, 24 * HOUR * 1000)));

@@ -20,14 +20,14 @@ class ZoneSpreadTest {
   @CsvSource({"abc, false", "aab, true", "aabbc, false", "aaabc, true", "aabb, true", "..., false", "aa., true",
       "aa, false",
       "a, false"})
-  void warnsWhenZoneLossWouldBreakQuorum(String letters, boolean told) {
-    assertThat(ZoneSpread.ofVoters(zones(letters)).isPresent()).isEqualTo(told);
+  void warnsWhenZoneLossWouldBreakQuorum(String letters, boolean warns) {
+    assertThat(ZoneSpread.ofVoters(zones(letters)).isPresent()).isEqualTo(warns);
   }
 
   @ParameterizedTest
   @CsvSource({"abc, 2, false", "aab, 2, true", "aabbc, 3, false", "aaabc, 3, true", "a, 1, false"})
-  void warnsWhenZoneLossWouldLeaveTooFewShards(String letters, int threshold, boolean told) {
-    assertThat(ZoneSpread.ofKeepers(zones(letters), threshold).isPresent()).isEqualTo(told);
+  void warnsWhenZoneLossWouldLeaveTooFewShards(String letters, int threshold, boolean warns) {
+    assertThat(ZoneSpread.ofKeepers(zones(letters), threshold).isPresent()).isEqualTo(warns);
   }
 
   private static int fitness(SealState seal, String reason, String zone, String leading) {

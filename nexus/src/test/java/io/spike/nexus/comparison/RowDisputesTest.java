@@ -37,8 +37,8 @@ class RowDisputesTest {
     comparisons.read(point,
         new RowDigest(SAME, next == 0 ? Optional.empty() : Optional.of(range(next)), Optional.empty()));
     Vote memory = Vote.Holds.of(state.digest());
-    hear("b", new Finding(index, memory, Optional.of(Vote.Holds.of(agree ? SAME : OTHER))));
-    hear("c", new Finding(index, memory, Optional.of(new Vote.Abstains())));
+    receive("b", new Finding(index, memory, Optional.of(Vote.Holds.of(agree ? SAME : OTHER))));
+    receive("c", new Finding(index, memory, Optional.of(new Vote.Abstains())));
     assertThat(comparisons.evaluate()).isEmpty();
   }
 
@@ -46,7 +46,7 @@ class RowDisputesTest {
     return from == 0 ? ScrubRange.first(9) : new ScrubRange(1, new byte[]{(byte) from}, 9);
   }
 
-  private void hear(String node, Finding finding) {
+  private void receive(String node, Finding finding) {
     comparisons.answer(new Report(node, 1, index, List.of(finding)).encode());
   }
 

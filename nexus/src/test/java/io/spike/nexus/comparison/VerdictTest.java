@@ -29,23 +29,23 @@ class VerdictTest {
       "axx, disputed", "xxx, disputed", "ab, disputed", "aa, agreed", "a, agreed", "aabb, disputed", "baaa, minority 3",
       "aabbb, minority 3", "aabbc, disputed", "???, open"})
   void votesDetermineVerdict(String votes, String expected) {
-    Map<String, Vote> said = new HashMap<>();
+    Map<String, Vote> votesByNode = new HashMap<>();
     for (int i = 0; i < votes.length(); i++) {
       char vote = votes.charAt(i);
       if (vote != '?') {
-        said.put(String.valueOf(i + 1), switch (vote) {
+        votesByNode.put(String.valueOf(i + 1), switch (vote) {
           case 'x' -> new Vote.Broken();
           case '-' -> new Vote.Abstains();
           default -> new Vote.Holds(String.valueOf(vote));
         });
       }
     }
-    assertThat(text(Verdict.of(votes.length(), "1", said))).isEqualTo(expected);
+    assertThat(text(Verdict.of(votes.length(), "1", votesByNode))).isEqualTo(expected);
   }
 
   private static String text(Verdict verdict) {
     return switch (verdict) {
-      case Verdict.Agreed(Set<String> odd) -> ("agreed " + String.join("", odd)).strip();
+      case Verdict.Agreed(Set<String> dissenters) -> ("agreed " + String.join("", dissenters)).strip();
       case Verdict.Minority(int size) -> "minority " + size;
       case Verdict.Disputed _ -> "disputed";
       case Verdict.Open _ -> "open";

@@ -185,9 +185,9 @@ class NexusConfigTest {
       SPIKE_SPIFFE_SOURCE_TIMEOUT     | 30                     | not a valid duration
       SPIKE_TRUST_ROOT_NEXUS          | 'a,,b'                 | empty element
       """)
-  void invalidValueErrorNamesVariable(String variable, String value, String part) {
+  void invalidValueErrorNamesVariable(String variable, String value, String expected) {
     assertThatThrownBy(() -> read(Map.of(variable, value))).isInstanceOf(ConfigException.class)
-        .hasMessageContaining(variable).hasMessageContaining(part);
+        .hasMessageContaining(variable).hasMessageContaining(expected);
   }
 
   @Test

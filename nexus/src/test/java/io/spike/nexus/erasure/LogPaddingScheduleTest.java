@@ -19,7 +19,7 @@ class LogPaddingScheduleTest {
   private long now = Long.MAX_VALUE;
 
   /** Polls every second for {@code span}, pads when it is due, and returns how often it padded. */
-  private long filled(long target, Set<String> late, Duration span) {
+  private long countPaddings(long target, Set<String> late, Duration span) {
     long count = 0;
     for (long end = now + span.toNanos(); now - end < 0; now += TimeUnit.SECONDS.toNanos(1)) {
       if (padding.isDue(target, late, now)) {
@@ -37,28 +37,28 @@ class LogPaddingScheduleTest {
 
   @Test
   void paddingIsDueSecondsAfterNodeReturns() {
-    assertThat(filled(7, SELF, Duration.ofSeconds(1))).isEqualTo(1);
-    assertThat(filled(7, NOBODY, Duration.ofHours(3))).isZero();
-    assertThat(filled(7, OTHER, LogPaddingSchedule.SETTLING)).as("the node catches up first").isZero();
-    assertThat(filled(7, OTHER, Duration.ofSeconds(1))).isEqualTo(1);
+    assertThat(countPaddings(7, SELF, Duration.ofSeconds(1))).isEqualTo(1);
+    assertThat(countPaddings(7, NOBODY, Duration.ofHours(3))).isZero();
+    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.SETTLING)).as("the node catches up first").isZero();
+    assertThat(countPaddings(7, OTHER, Duration.ofSeconds(1))).isEqualTo(1);
   }
 
   @Test
   void paddingBacksOffUpToTenMinutes() {
-    assertThat(filled(7, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
-    assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
-    assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isZero();
-    assertThat(filled(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
-    filled(7, OTHER, Duration.ofHours(1));
-    assertThat(filled(7, OTHER, Duration.ofHours(10))).isEqualTo(60);
+    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
+    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isZero();
+    assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
+    countPaddings(7, OTHER, Duration.ofHours(1));
+    assertThat(countPaddings(7, OTHER, Duration.ofHours(10))).isEqualTo(60);
   }
 
   @Test
   void newTargetOrNewLeaderResetsBackoff() {
-    filled(7, OTHER, Duration.ofHours(1));
-    assertThat(filled(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
-    filled(8, OTHER, Duration.ofHours(1));
+    countPaddings(7, OTHER, Duration.ofHours(1));
+    assertThat(countPaddings(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    countPaddings(8, OTHER, Duration.ofHours(1));
     padding.clear();
-    assertThat(filled(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
+    assertThat(countPaddings(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
   }
 }

@@ -20,7 +20,7 @@ class PathTableTest {
     return new PathTable<>(byPath);
   }
 
-  private static void finds(PathTable<String> table, String path, String pattern, Map<String, String> variables)
+  private static void assertFinds(PathTable<String> table, String path, String pattern, Map<String, String> variables)
       throws Failure {
     assertThat(table.find(path)).as(path).contains(new PathTable.Found<>(pattern, variables));
   }
@@ -28,9 +28,9 @@ class PathTableTest {
   @Test
   void exactPathWinsThenFirstPattern() throws Exception {
     PathTable<String> table = table("/v1/{mount}/config", "/v1/{mount}/{rest...}", "/v1/secret/config");
-    finds(table, "/v1/secret/config", "/v1/secret/config", Map.of());
-    finds(table, "/v1/kv/config", "/v1/{mount}/config", Map.of("mount", "kv"));
-    finds(table, "/v1/kv/config/", "/v1/{mount}/{rest...}", Map.of("mount", "kv", "rest", "config/"));
+    assertFinds(table, "/v1/secret/config", "/v1/secret/config", Map.of());
+    assertFinds(table, "/v1/kv/config", "/v1/{mount}/config", Map.of("mount", "kv"));
+    assertFinds(table, "/v1/kv/config/", "/v1/{mount}/{rest...}", Map.of("mount", "kv", "rest", "config/"));
   }
 
   @Test
@@ -40,7 +40,7 @@ class PathTableTest {
         .of("a", "a", "a/b//c/", "a/b//c/", "..", "..", "a%2Fb+c%20d%2525", "a/b+c d%25",
             "schl%C3%BCssel", "schlüssel")
         .entrySet()) {
-      finds(table, "/v1/secret/data/" + each.getKey(), "/v1/secret/data/{path...}", Map.of("path", each.getValue()));
+      assertFinds(table, "/v1/secret/data/" + each.getKey(), "/v1/secret/data/{path...}", Map.of("path", each.getValue()));
     }
     assertThatThrownBy(() -> table.find("/v1/secret/data/%zz")).isInstanceOfSatisfying(Failure.class,
         failure -> assertThat(failure.code()).isEqualTo(ErrorCode.API_BAD_REQUEST));

@@ -46,16 +46,16 @@ class PipelineTest {
   private boolean full;
   private final Instant deadline = Instant.now().plusSeconds(5);
   /** The deadline of the latest access record. */
-  private Instant waitsUntil = Instant.MIN;
+  private Instant recordDeadline = Instant.MIN;
   private final Map<String, String> headers = new HashMap<>();
 
   /** A request that records which of its methods the pipeline calls. */
-  private final class Sent implements HttpRequest {
+  private final class RecordingRequest implements HttpRequest {
     private final byte[] body;
     private final String peer;
     private @Nullable StreamingBody arriving;
 
-    Sent(String body, String peer) {
+    RecordingRequest(String body, String peer) {
       this.body = body.getBytes(StandardCharsets.US_ASCII);
       this.peer = peer;
     }
@@ -170,13 +170,13 @@ class PipelineTest {
     });
   }
 
-  private void keep(Answer answer) throws Failure {
+  private void keep(Answer recorded) throws Failure {
     if (full) {
       throw Failure.notReady(Reason.OVERLOADED, "no room");
     }
-    waitsUntil = answer.deadline();
-    Access access = answer.permissions().access();
-    steps.add("keep " + access.resource() + " of " + access.operation().word() + ": " + answer.outcome());
+    recordDeadline = recorded.deadline();
+    Access access = recorded.permissions().access();
+    steps.add("keep " + access.resource() + " of " + access.operation().word() + ": " + recorded.outcome());
   }
 
   private HttpResponse run(String body, String peer, Route.Handler<String> handler) {
@@ -184,7 +184,7 @@ class PipelineTest {
   }
 
   private HttpResponse run(String body, String peer, Route<?> route) {
-    HttpRequest in = new Sent(body, peer);
+    HttpRequest in = new RecordingRequest(body, peer);
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     Pipeline pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer,
         new Audit((_, _, _) -> steps.add("record"), this::keep),
@@ -194,8 +194,8 @@ class PipelineTest {
     return pipeline.run(API, new Match<>(route), in, id, deadline, new RequestContext(id));
   }
 
-  private static String body(HttpResponse reply) {
-    return new String(reply.body(), StandardCharsets.US_ASCII);
+  private static String body(HttpResponse response) {
+    return new String(response.body(), StandardCharsets.US_ASCII);
   }
 
   @Test
@@ -204,9 +204,9 @@ class PipelineTest {
       notReady = Optional.of(Failure.notReady(Reason.SEALED, "sealed"));
       throw Failure.of(ErrorCode.API_NOT_FOUND, "there is no such secret");
     };
-    HttpResponse reply = run("ok", SUPERUSER, wiped);
-    assertThat(reply.status()).isEqualTo(503);
-    assertThat(reply.reason()).isEqualTo(Reason.SEALED);
+    HttpResponse response = run("ok", SUPERUSER, wiped);
+    assertThat(response.status()).isEqualTo(503);
+    assertThat(response.reason()).isEqualTo(Reason.SEALED);
     notReady = Optional.empty();
     assertThat(run("ok", SUPERUSER, (_, _) -> {
       throw Failure.of(ErrorCode.API_NOT_FOUND, "there is no such secret");
@@ -215,9 +215,9 @@ class PipelineTest {
 
   @Test
   void stepsRunInSpikeOrder() {
-    HttpResponse reply = run("ok", SUPERUSER,
+    HttpResponse response = run("ok", SUPERUSER,
         (_, _) -> new HttpResponse(200, "text/plain", new byte[]{'1'}, new LogPosition(1, 2)));
-    assertThat(reply.status()).isEqualTo(200);
+    assertThat(response.status()).isEqualTo(200);
     assertThat(steps).containsExactly("body", "parse", "peer", "validate", "handle", "keep ok of secret put: ");
   }
 
@@ -229,19 +229,19 @@ class PipelineTest {
 
   @Test
   void denialIsRecordedBeforeFieldValidation() {
-    HttpResponse reply = run("invalid", "spiffe://spike.ist/nobody", NEVER);
-    assertThat(reply.status()).isEqualTo(401);
-    assertThat(body(reply)).isEqualTo("{\"err\":\"access_unauthorized\"}");
+    HttpResponse response = run("invalid", "spiffe://spike.ist/nobody", NEVER);
+    assertThat(response.status()).isEqualTo(401);
+    assertThat(body(response)).isEqualTo("{\"err\":\"access_unauthorized\"}");
     assertThat(steps).containsExactly("body", "parse", "peer", "confirm", "record");
   }
 
   @Test
   void authorizeFirstRouteDoesNotParseDeniedBody() {
-    Route<String> rightsFirst = route(NEVER).authorizedFirstBy("spike/system/cipher/exec");
-    assertThat(run("bad", "spiffe://spike.ist/nobody", rightsFirst).status()).isEqualTo(401);
+    Route<String> authorizeFirst = route(NEVER).authorizedFirstBy("spike/system/cipher/exec");
+    assertThat(run("bad", "spiffe://spike.ist/nobody", authorizeFirst).status()).isEqualTo(401);
     assertThat(steps).containsExactly("peer", "confirm", "stream", "record");
     steps.clear();
-    assertThat(run("bad", SUPERUSER, rightsFirst).status()).isEqualTo(400);
+    assertThat(run("bad", SUPERUSER, authorizeFirst).status()).isEqualTo(400);
     assertThat(steps).containsExactly("peer", "body", "parse");
   }
 
@@ -257,7 +257,7 @@ class PipelineTest {
     assertThat(run("large", SUPERUSER, streamed).status()).isEqualTo(200);
     assertThat(steps).containsExactly("peer", "stream", "peer", "handle l",
         "keep spike/system/cipher/exec of cipher encrypt: ");
-    assertThat(waitsUntil).as("the upload may have taken minutes").isAfter(deadline);
+    assertThat(recordDeadline).as("the upload may have taken minutes").isAfter(deadline);
     steps.clear();
     headers.put("Expect", "100-continue");
     assertThat(run("large", "spiffe://spike.ist/nobody", streamed).status()).isEqualTo(401);
@@ -278,7 +278,7 @@ class PipelineTest {
     });
     assertThat(run("ok", SUPERUSER, kept).status()).isEqualTo(200);
     assertThat(steps).endsWith("handle", "keep ok of cipher decrypt: ");
-    assertThat(waitsUntil).as("the record has the request's deadline").isEqualTo(deadline);
+    assertThat(recordDeadline).as("the record has the request's deadline").isEqualTo(deadline);
     assertThat(run("wrong", SUPERUSER, kept).status()).isEqualTo(404);
     assertThat(steps).endsWith("handle", "keep wrong of cipher decrypt: api_not_found");
     steps.clear();
@@ -299,9 +299,9 @@ class PipelineTest {
 
   @Test
   void invalidFieldFailsBeforeHandler() {
-    HttpResponse reply = run("invalid", SUPERUSER, NEVER);
-    assertThat(reply.status()).isEqualTo(400);
-    assertThat(reply.message()).isEqualTo("path is invalid");
+    HttpResponse response = run("invalid", SUPERUSER, NEVER);
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.message()).isEqualTo("path is invalid");
     assertThat(steps).containsExactly("body", "parse", "peer", "validate",
         "keep invalid of secret put: api_bad_request");
   }
@@ -324,11 +324,11 @@ class PipelineTest {
 
   @Test
   void errorIsHandledAndRecordedLikeException() {
-    HttpResponse reply = run("ok", SUPERUSER, (_, _) -> {
+    HttpResponse response = run("ok", SUPERUSER, (_, _) -> {
       throw new StackOverflowError();
     });
-    assertThat(reply.status()).isEqualTo(500);
-    assertThat(body(reply)).isEqualTo("{\"err\":\"api_internal_error\"}");
+    assertThat(response.status()).isEqualTo(500);
+    assertThat(body(response)).isEqualTo("{\"err\":\"api_internal_error\"}");
     assertThat(steps).endsWith("handle", "keep ok of secret put: api_internal_error");
   }
 
@@ -337,12 +337,12 @@ class PipelineTest {
     List<Exception> failures = List.of(new IOException("/data is full"),
         new UncheckedIOException(new IOException("/data is gone")));
     for (Exception failure : failures) {
-      HttpResponse reply = run("ok", SUPERUSER, (_, _) -> {
+      HttpResponse response = run("ok", SUPERUSER, (_, _) -> {
         throw failure;
       });
-      assertThat(reply.status()).isEqualTo(503);
-      assertThat(reply.reason()).as("it may have taken effect").isEqualTo(Reason.TIMEOUT);
-      assertThat(reply.message()).doesNotContain("/data");
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.reason()).as("it may have taken effect").isEqualTo(Reason.TIMEOUT);
+      assertThat(response.message()).doesNotContain("/data");
     }
   }
 
@@ -364,8 +364,8 @@ class PipelineTest {
 
   @Test
   void unreadableBodyReturns400() {
-    HttpResponse reply = run("", SUPERUSER, NEVER);
-    assertThat(reply.status()).isEqualTo(400);
+    HttpResponse response = run("", SUPERUSER, NEVER);
+    assertThat(response.status()).isEqualTo(400);
     assertThat(steps).containsExactly("body");
   }
 }

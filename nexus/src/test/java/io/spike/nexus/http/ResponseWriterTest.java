@@ -50,7 +50,7 @@ class ResponseWriterTest {
 
   @Test
   void idleSourceTimeDoesNotCountAgainstClient() throws Exception {
-    InputStream seldom = new InputStream() {
+    InputStream slowSource = new InputStream() {
       private int left = 10;
 
       @Override
@@ -66,7 +66,7 @@ class ResponseWriterTest {
         return next < 0 ? -1 : 1;
       }
     };
-    ResponseWriter.copy(seldom, client(Duration.ofSeconds(1)), () -> now);
+    ResponseWriter.copy(slowSource, client(Duration.ofSeconds(1)), () -> now);
     assertThat(sent).isEqualTo(10);
   }
 }

@@ -21,24 +21,24 @@ class TenantRatesTest {
   }
 
   /** Sends a thousand requests within one second and returns how many are admitted. */
-  private int taken(Tenant tenant, long from) {
-    int taken = 0;
+  private int countAdmitted(Tenant tenant, long from) {
+    int admitted = 0;
     for (int i = 0; i < 1000; i++) {
       try {
         rates.take(tenant, from + i * SECOND / 1000);
-        taken++;
+        admitted++;
       } catch (Failure e) {
         assertThat(e.code()).isEqualTo(ErrorCode.TENANT_RATE_REACHED);
       }
     }
-    return taken;
+    return admitted;
   }
 
   @Test
   void rateLimitAppliesPerTenant() {
-    assertThat(taken(tenant(1, 100), -SECOND)).as("a burst of one second's worth, then the steady rate").isBetween(199, 200);
-    assertThat(taken(tenant(1, 100), 0)).isBetween(99, 101);
-    assertThat(taken(tenant(2, 0), 0)).as("not limited").isEqualTo(1000);
-    assertThat(taken(tenant(3, 5000), 0)).isEqualTo(1000);
+    assertThat(countAdmitted(tenant(1, 100), -SECOND)).as("a burst of one second's worth, then the steady rate").isBetween(199, 200);
+    assertThat(countAdmitted(tenant(1, 100), 0)).isBetween(99, 101);
+    assertThat(countAdmitted(tenant(2, 0), 0)).as("not limited").isEqualTo(1000);
+    assertThat(countAdmitted(tenant(3, 5000), 0)).isEqualTo(1000);
   }
 }

@@ -79,9 +79,9 @@ class CoverageTest {
 
   /** Returns the sequence of the new entry. */
   private long apply(byte[] proposal) throws IOException {
-    byte[] reply = store.replica().apply(new RaftPosition(1, store.replica().applied().index() + 1),
+    byte[] response = store.replica().apply(new RaftPosition(1, store.replica().applied().index() + 1),
         BatchFrame.encode(clock++, List.of(proposal)));
-    assertThat(Outcome.decode(BatchFrame.outcomes(reply).getFirst())).isInstanceOf(Outcome.Accepted.class);
+    assertThat(Outcome.decode(BatchFrame.outcomes(response).getFirst())).isInstanceOf(Outcome.Accepted.class);
     return store.state().sequence();
   }
 
@@ -105,7 +105,7 @@ class CoverageTest {
         List.of(new AccessRecord("spiffe://a/b", operation, path, "", "", "r", clock, outcome).encode())));
   }
 
-  private void follow() {
+  private void catchUpIndex() {
     index.take(store.log().withParts(index.position() + 1, store.state().sequence()));
   }
 
@@ -123,7 +123,7 @@ class CoverageTest {
     put(0, "db/creds");
     apply(store.expired().propose(new ExpiredRecords.Place(acme, Records.ANSWERS), List.of(old),
         NODE));
-    follow();
+    catchUpIndex();
 
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_expired acme");
     assertThat(gaps(AuditFilter.done(acme, 0, 0))).containsExactly("records_expired acme");
@@ -137,7 +137,7 @@ class CoverageTest {
     int other = createTenant("other");
     record(acme, 5, "secret get", "tenants/acme/db", "");
     record(0, 1, Indexed.GAP, "record 1 of tenant " + other + " and start 1 to 3", "lost: no keys");
-    follow();
+    catchUpIndex();
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_missing acme", "records_missing other");
     assertThat(gaps(AuditFilter.done(other, 0, 0))).containsExactly("records_missing other");
     assertThat(gaps(AuditFilter.done(null, clock + 1, 0))).isEmpty();
@@ -149,7 +149,7 @@ class CoverageTest {
     apply(
         encrypt(acme,
             new DenialMutation("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock))));
-    follow();
+    catchUpIndex();
     assertThat(gaps(ofPath("tenants/acme/db", ""))).containsExactly("denials_aggregated ");
     assertThat(gaps(ofPath("tenants/acme/db", AuditFilter.DONE))).isEmpty();
     assertThat(gaps(ofPath("tenants/other/db", ""))).isEmpty();
@@ -169,7 +169,7 @@ class CoverageTest {
   @Test
   void overflowOutsideTenantsIsNoTenantGap() throws IOException {
     overflow(0, new Caller(APP, Overflows.OUTSIDE_TENANTS, ""));
-    follow();
+    catchUpIndex();
     assertThat(isIncomplete(acme, "", "")).isFalse();
     assertThat(isIncomplete(acme, "", "tenants/acme/db")).isFalse();
     assertThat(isIncomplete(null, "", "tenants/acme/db")).isFalse();
@@ -181,21 +181,21 @@ class CoverageTest {
   @Test
   void overflowOfUnknownTenantIsGapInEveryTenant() throws IOException {
     overflow(0, new Caller(APP, Overflows.ANY_TENANT, "", "spiffe://spike.ist/presenter"));
-    follow();
+    catchUpIndex();
     assertThat(isIncomplete(acme, "", "tenants/acme/db")).isTrue();
     assertThat(isIncomplete(acme, APP, "tenants/acme/db")).isTrue();
     assertThat(isIncomplete(acme, "spiffe://spike.ist/presenter", "tenants/acme/db")).isTrue();
     assertThat(isIncomplete(acme, OTHER, "tenants/acme/db")).isFalse();
 
     overflow(0, new Caller(NODE.spiffeId(), Overflows.ANY_CALLER, ""));
-    follow();
+    catchUpIndex();
     assertThat(isIncomplete(acme, OTHER, "tenants/acme/db")).isTrue();
   }
 
   @Test
   void overflowIsGapForEveryLogin() throws IOException {
     overflow(acme, new Caller(APP, Overflows.IN_TENANT, ""));
-    follow();
+    catchUpIndex();
     assertThat(gaps(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, "idp:alice"::equals)))
         .containsExactly("denials_aggregated ");
     assertThat(gaps(AuditFilter.ALL)).isEmpty();
@@ -207,22 +207,22 @@ class CoverageTest {
     long before = clock;
     Caller app = new Caller(APP, Overflows.IN_TENANT, "");
     overflow(acme, app);
-    follow();
+    catchUpIndex();
     AuditFilter earlier = new AuditFilter(null, "", "tenants/acme/db", "", "", "", "", "", "", 0, before, 0, 0);
     assertThat(gaps(earlier)).isEmpty();
 
     for (int i = 0; i < 1000; i++) {
       overflow(acme, app);
     }
-    follow();
+    catchUpIndex();
     assertThat(gaps(earlier)).as("assumed past the limit").containsExactly("denials_aggregated ");
     assertThat(isIncomplete(acme, APP, "")).isTrue();
     assertThat(isIncomplete(acme, OTHER, "")).isFalse();
     assertThat(isIncomplete(other, "", "")).isFalse();
     assertThat(isIncomplete(null, "", "db")).isFalse();
-    List<Indexed> readByEveryQuestion = new ArrayList<>();
-    index.read().gaps(0, readByEveryQuestion::add);
-    assertThat(readByEveryQuestion).isEmpty();
+    List<Indexed> readByEveryQuery = new ArrayList<>();
+    index.read().gaps(0, readByEveryQuery::add);
+    assertThat(readByEveryQuery).isEmpty();
   }
 
   private static AuditFilter ofPath(String path, String outcome) {
@@ -233,10 +233,10 @@ class CoverageTest {
   void unsealedTenantIsGapUntilIndexCatchesUp() throws IOException {
     put(acme, "db");
     seal(1);
-    follow();
+    catchUpIndex();
     seal(0);
     assertThat(gaps(AuditFilter.ALL)).containsExactly("tenant_unavailable acme");
-    follow();
+    catchUpIndex();
     assertThat(gaps(AuditFilter.ALL)).isEmpty();
   }
 
@@ -253,7 +253,7 @@ class CoverageTest {
     setStrict("strict-since", createTenant("strict-since"));
     record(0, 1, Indexed.GAP, new LostJournal("nexus-1", lastEntry).text(), "lost: its machine restarted");
     createTenant("later");
-    follow();
+    catchUpIndex();
 
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_missing ", "records_missing acme",
         "records_missing strict-since");

@@ -30,7 +30,7 @@ class RemoteKeysTest {
     return JwtVerifier.signedClaims(signer.jwt("a"), keys);
   }
 
-  private void pass(Duration time) {
+  private void advance(Duration time) {
     now = now.plus(time);
     keys.refresh();
   }
@@ -44,7 +44,7 @@ class RemoteKeysTest {
   void unknownKeyIdTriggersFetch() throws Exception {
     verify(published);
     published = new TestIssuer();
-    pass(RemoteKeys.PAUSE);
+    advance(RemoteKeys.PAUSE);
 
     assertThat(verify(published).getSubject()).isEqualTo("a");
     assertThat(fetches).isEqualTo(2);
@@ -55,7 +55,7 @@ class RemoteKeysTest {
     TestIssuer withdrawn = published;
     verify(withdrawn);
     published = new TestIssuer();
-    pass(RemoteKeys.REFRESH);
+    advance(RemoteKeys.REFRESH);
 
     assertThatThrownBy(() -> verify(withdrawn)).isInstanceOf(InvalidJwtException.class);
   }
@@ -72,15 +72,15 @@ class RemoteKeysTest {
   void cachedKeysSurviveOutageUntilMaxAge() throws Exception {
     verify(published);
     down = true;
-    pass(RemoteKeys.MAX_AGE.minusSeconds(1));
+    advance(RemoteKeys.MAX_AGE.minusSeconds(1));
 
     assertThat(verify(published).getSubject()).isEqualTo("a");
     assertUnavailable(new TestIssuer());
-    pass(Duration.ofSeconds(1));
+    advance(Duration.ofSeconds(1));
     assertUnavailable(published);
 
     down = false;
-    pass(RemoteKeys.PAUSE);
+    advance(RemoteKeys.PAUSE);
     assertThat(verify(published).getSubject()).isEqualTo("a");
   }
 }

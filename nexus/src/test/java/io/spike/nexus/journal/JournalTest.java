@@ -34,7 +34,7 @@ class JournalTest {
     return Journal.open(at, clock, _ -> 0, MAX);
   }
 
-  private static List<Waiting> waiting(Journal journal) throws IOException {
+  private static List<Waiting> pending(Journal journal) throws IOException {
     List<Waiting> all = new ArrayList<>();
     for (JournalFile file : journal.ended()) {
       all.addAll(file.read());
@@ -43,7 +43,7 @@ class JournalTest {
   }
 
   /** Copies the files of the running journal, which is the state that a kill leaves. */
-  private Path killed() throws IOException {
+  private Path copyAsAfterKill() throws IOException {
     Path copy = Files.createDirectory(directory.resolve("killed-" + System.nanoTime()));
     try (var files = Files.newDirectoryStream(directory.resolve("live"))) {
       for (Path file : files) {
@@ -60,9 +60,9 @@ class JournalTest {
       journal.append(7, new byte[]{2});
       journal.append(0, new byte[]{3});
       now = now.minusSeconds(3600);
-      try (Journal next = open(killed())) {
+      try (Journal next = open(copyAsAfterKill())) {
         next.append(0, new byte[]{4});
-        List<Waiting> all = waiting(next);
+        List<Waiting> all = pending(next);
         assertThat(all).extracting(Waiting::tenant, Waiting::number, record -> record.encrypted()[0]).containsExactly(
             tuple(0, 1L, (byte) 1), tuple(7, 1L, (byte) 2), tuple(0, 2L, (byte) 3), tuple(0, 1L, (byte) 4));
         assertThat(all.getLast().start()).as("although the clock was set back").isGreaterThan(all.getFirst().start());
@@ -76,7 +76,7 @@ class JournalTest {
     try (Journal journal = Journal.open(directory.resolve("live"), clock, tenant -> tenant == 7 ? known : 0, MAX)) {
       journal.append(7, new byte[1]);
       journal.append(0, new byte[1]);
-      assertThat(waiting(journal)).extracting(Waiting::start).containsExactly(known + 1,
+      assertThat(pending(journal)).extracting(Waiting::start).containsExactly(known + 1,
           now.getEpochSecond() * 1_000_000_000);
     }
   }
@@ -121,7 +121,7 @@ class JournalTest {
       }
       assertThat(journal.backlog()).isEqualTo(Journal.Backlog.NONE);
       journal.append(0, new byte[200]);
-      assertThat(waiting(journal)).extracting(Waiting::number).containsExactly(2L);
+      assertThat(pending(journal)).extracting(Waiting::number).containsExactly(2L);
     }
   }
 
@@ -139,7 +139,7 @@ class JournalTest {
           });
         }
       }
-      assertThat(waiting(journal)).extracting(Waiting::number)
+      assertThat(pending(journal)).extracting(Waiting::number)
           .containsExactlyElementsOf(LongStream.rangeClosed(1, 8 * each).boxed().toList());
     }
   }

@@ -21,7 +21,7 @@ class TenantNumbersTest {
   private final TenantNumbers numbers = new TenantNumbers(() -> 7);
   private final List<Sent> sent = new ArrayList<>();
 
-  private record Sent(int number, CompletableFuture<byte[]> answer) {}
+  private record Sent(int number, CompletableFuture<byte[]> complete) {}
 
   private Outcome create() throws Exception {
     return numbers.next(number -> {
@@ -30,7 +30,7 @@ class TenantNumbersTest {
         sent.add(next);
         sent.notifyAll();
       }
-      return next.answer;
+      return next.complete;
     });
   }
 
@@ -43,8 +43,8 @@ class TenantNumbersTest {
     }
   }
 
-  private static void answer(Sent of, Outcome outcome) {
-    of.answer.complete(outcome.encode());
+  private static void complete(Sent request, Outcome outcome) {
+    request.complete.complete(outcome.encode());
   }
 
   @Test
@@ -59,21 +59,21 @@ class TenantNumbersTest {
       List<Sent> together = awaitSent(TENANTS);
       assertThat(together).extracting(Sent::number).startsWith(8, 9, 10).doesNotHaveDuplicates().isSorted();
 
-      answer(together.getFirst(), new Outcome.Refused(new Refusal.TenantNameTaken(), 1, 1));
+      complete(together.getFirst(), new Outcome.Refused(new Refusal.TenantNameTaken(), 1, 1));
       assertThat(first.take().get()).isInstanceOf(Outcome.Refused.class);
       Future<Outcome> next = threads.submit(this::create);
-      Sent anew = awaitSent(TENANTS + 1).getLast();
-      assertThat(anew.number).as("the refused number is reused").isEqualTo(8);
+      Sent retried = awaitSent(TENANTS + 1).getLast();
+      assertThat(retried.number).as("the refused number is reused").isEqualTo(8);
 
-      together.stream().skip(1).forEach(each -> answer(each, refused));
+      together.stream().skip(1).forEach(each -> complete(each, refused));
       for (int i = 1; i < TENANTS; i++) {
         assertThat(first.take().get()).isEqualTo(refused);
       }
-      Future<Outcome> behind = threads.submit(this::create);
+      Future<Outcome> following = threads.submit(this::create);
       assertThat(awaitSent(TENANTS + 2).getLast().number).as("earlier refusals do not reset the numbering again").isEqualTo(9);
-      awaitSent(TENANTS + 2).stream().skip(TENANTS).forEach(each -> answer(each, accepted));
+      awaitSent(TENANTS + 2).stream().skip(TENANTS).forEach(each -> complete(each, accepted));
       assertThat(next.get()).isEqualTo(accepted);
-      assertThat(behind.get()).isEqualTo(accepted);
+      assertThat(following.get()).isEqualTo(accepted);
     }
   }
 }

@@ -47,8 +47,8 @@ class RunningTaskTest {
 
   @Test
   void runReturnsDelayUntilNextRun() throws Exception {
-    AtomicInteger looks = new AtomicInteger();
-    PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> Duration.ofDays(looks.incrementAndGet()));
+    AtomicInteger runs = new AtomicInteger();
+    PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> Duration.ofDays(runs.incrementAndGet()));
 
     assertThat(pausesOf(task, 3)).containsExactly(Duration.ZERO, Duration.ofDays(1), Duration.ofDays(2));
   }
@@ -61,37 +61,37 @@ class RunningTaskTest {
 
   @Test
   void taskRunsOnlyWhileConditionHolds() throws Exception {
-    AtomicInteger turns = new AtomicInteger();
-    AtomicInteger looks = new AtomicInteger();
-    PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> Duration.ofDays(looks.incrementAndGet()))
-        .when(() -> turns.incrementAndGet() > 2);
+    AtomicInteger checks = new AtomicInteger();
+    AtomicInteger runs = new AtomicInteger();
+    PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> Duration.ofDays(runs.incrementAndGet()))
+        .when(() -> checks.incrementAndGet() > 2);
 
     assertThat(pausesOf(task, 4)).containsExactly(Duration.ZERO, INTERVAL, INTERVAL, Duration.ofDays(1));
   }
 
   @Test
   void failuresAreRetriedAndLoggedOnceUntilRecovery() throws Exception {
-    AtomicInteger looks = new AtomicInteger();
-    PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> switch (looks.incrementAndGet()) {
+    AtomicInteger runs = new AtomicInteger();
+    PeriodicTask task = PeriodicTask.of("test", INTERVAL, () -> switch (runs.incrementAndGet()) {
       case 1, 2, 3 -> fail(new IOException("the disk is full"));
       case 4, 5 -> fail(new IllegalStateException("a bug"));
       case 6 -> fail(new SealedException("sealed meanwhile"));
       default -> INTERVAL;
     }).afterFailure(AFTER_FAILURE);
     Logger logger = (Logger) LoggerFactory.getLogger(RunningTask.class);
-    ListAppender<ILoggingEvent> said = new ListAppender<>();
-    said.start();
-    logger.addAppender(said);
+    ListAppender<ILoggingEvent> appender = new ListAppender<>();
+    appender.start();
+    logger.addAppender(appender);
     logger.setLevel(Level.INFO);
     try {
       assertThat(pausesOf(task, 9)).containsExactly(Duration.ZERO, AFTER_FAILURE, AFTER_FAILURE, AFTER_FAILURE,
           AFTER_FAILURE, AFTER_FAILURE, INTERVAL, INTERVAL, INTERVAL);
     } finally {
       logger.setLevel(null);
-      logger.detachAppender(said);
+      logger.detachAppender(appender);
     }
     // The shared test cluster runs periodic tasks too.
-    assertThat(said.list).filteredOn(event -> event.getLevel().isGreaterOrEqual(Level.INFO))
+    assertThat(appender.list).filteredOn(event -> event.getLevel().isGreaterOrEqual(Level.INFO))
         .extracting(ILoggingEvent::getFormattedMessage).filteredOn(text -> text.startsWith("test: "))
         .containsExactly("test: failed, will retry: the disk is full",
             "test: failed, will retry: a bug", "test: recovered");
@@ -99,30 +99,30 @@ class RunningTaskTest {
 
   @Test
   void wakeDuringRunSkipsNextPause() throws Exception {
-    SynchronousQueue<Integer> looks = new SynchronousQueue<>();
+    SynchronousQueue<Integer> runs = new SynchronousQueue<>();
     AtomicInteger count = new AtomicInteger();
     RunningTask running = PeriodicTask.of("test", INTERVAL, () -> {
-      looks.put(count.incrementAndGet());
-      looks.put(count.get());
+      runs.put(count.incrementAndGet());
+      runs.put(count.get());
       return PeriodicTask.FOR_EVER;
     }).start();
 
-    assertThat(looks.take()).isEqualTo(1);
+    assertThat(runs.take()).isEqualTo(1);
     running.wake();
-    assertThat(looks.take()).isEqualTo(1);
-    assertThat(looks.take()).isEqualTo(2);
-    assertThat(looks.take()).isEqualTo(2);
+    assertThat(runs.take()).isEqualTo(1);
+    assertThat(runs.take()).isEqualTo(2);
+    assertThat(runs.take()).isEqualTo(2);
     running.wake();
-    assertThat(looks.take()).isEqualTo(3);
+    assertThat(runs.take()).isEqualTo(3);
     assertThat(running.stop()).isTrue();
   }
 
   @Test
   void stopEndsRunThatSwallowsInterrupt() throws Exception {
-    CountDownLatch looking = new CountDownLatch(1);
+    CountDownLatch started = new CountDownLatch(1);
     AtomicBoolean ended = new AtomicBoolean();
     RunningTask running = PeriodicTask.of("test", INTERVAL, () -> {
-      looking.countDown();
+      started.countDown();
       try {
         new CountDownLatch(1).await(1, TimeUnit.HOURS);
       } catch (InterruptedException _) {
@@ -131,7 +131,7 @@ class RunningTaskTest {
       return Duration.ZERO;
     }).asHeavy().start();
 
-    looking.await();
+    started.await();
     assertThat(running.stop()).isTrue();
     assertThat(ended).isTrue();
     assertThat(running.stop()).as("a second stop").isTrue();

@@ -12,25 +12,25 @@ import org.junit.jupiter.api.Test;
 
 class RunningCountsTest {
 
-  private static final TenantScopes.Place PART = new TenantScopes.Place(1, 1);
+  private static final TenantScopes.Place SCOPE = new TenantScopes.Place(1, 1);
 
   @Test
   void concurrentRequestsShareOneCount() {
     List<TenantScopes.Place> counted = new CopyOnWriteArrayList<>();
     CompletableFuture<Optional<Mutation>> end = new CompletableFuture<>();
-    try (RunningCounts counts = new RunningCounts(place -> {
-      counted.add(place);
+    try (RunningCounts counts = new RunningCounts(scope -> {
+      counted.add(scope);
       return end.join();
     })) {
-      CompletableFuture<Optional<Mutation>> first = counts.of(PART);
-      CompletableFuture<Optional<Mutation>> again = counts.of(PART);
+      CompletableFuture<Optional<Mutation>> first = counts.of(SCOPE);
+      CompletableFuture<Optional<Mutation>> again = counts.of(SCOPE);
       end.complete(Optional.empty());
       assertThat(first.join()).isEmpty();
       assertThat(again.join()).isEmpty();
-      assertThat(counted).containsExactly(PART);
+      assertThat(counted).containsExactly(SCOPE);
 
-      assertThat(counts.of(PART).join()).isEmpty();
-      assertThat(counted).as("a request after completion counts again").containsExactly(PART, PART);
+      assertThat(counts.of(SCOPE).join()).isEmpty();
+      assertThat(counted).as("a request after completion counts again").containsExactly(SCOPE, SCOPE);
     }
   }
 }

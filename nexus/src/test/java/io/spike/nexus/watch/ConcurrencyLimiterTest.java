@@ -8,15 +8,15 @@ class ConcurrencyLimiterTest {
 
   @Test
   void enforcesPerCallerAndTotalLimits() throws Exception {
-    ConcurrencyLimiter places = new ConcurrencyLimiter("watches", 3, 2);
-    places.take("a");
-    places.take("a");
-    assertThatThrownBy(() -> places.take("a"))
+    ConcurrencyLimiter limiter = new ConcurrencyLimiter("watches", 3, 2);
+    limiter.take("a");
+    limiter.take("a");
+    assertThatThrownBy(() -> limiter.take("a"))
         .hasMessage("this identity has reached its limit of 2 watches on this node");
-    places.take("b");
-    assertThatThrownBy(() -> places.take("c"))
+    limiter.take("b");
+    assertThatThrownBy(() -> limiter.take("c"))
         .hasMessage("this node has reached its limit of 3 watches; retry, or use another node");
-    places.leave("a");
-    places.take("c");
+    limiter.leave("a");
+    limiter.take("c");
   }
 }

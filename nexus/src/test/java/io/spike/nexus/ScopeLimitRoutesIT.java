@@ -24,28 +24,28 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A scope's limits are set by the administrators above it, and apply to every writer and every API. */
 @ExtendWith(SharedCluster.class)
-class TenantPartRoutesIT {
+class ScopeLimitRoutesIT {
 
   private static final String PARTS = "/v1/tenants/parts";
   private static final String SECRETS = "/v1/store/secrets";
   private static final String SCOPE = "spiffe://spike.ist/spike/pilot/scope/tenants/";
 
-  private static Answer put(RawHttps who, String path) throws Exception {
-    return who.post(SECRETS, "{\"path\":\"tenants/" + path + "\",\"values\":{\"a\":\"b\"}}");
+  private static Answer put(RawHttps client, String path) throws Exception {
+    return client.post(SECRETS, "{\"path\":\"tenants/" + path + "\",\"values\":{\"a\":\"b\"}}");
   }
 
-  private static Answer limit(RawHttps who, String tenant, String part, String limits) throws Exception {
-    return who.post(PARTS + "?action=update",
-        "{\"name\":\"" + tenant + "\",\"part\":\"" + part + "\",\"limits\":{" + limits + "}}");
+  private static Answer limit(RawHttps client, String tenant, String scope, String limits) throws Exception {
+    return client.post(PARTS + "?action=update",
+        "{\"name\":\"" + tenant + "\",\"part\":\"" + scope + "\",\"limits\":{" + limits + "}}");
   }
 
-  private static List<Part> parts(Answer answer) throws Exception {
-    assertThat(answer.status()).as(answer.header("X-Spike-Message")).isEqualTo(200);
-    return TenantPartCodecs.ANSWER.decode(answer.body().getBytes(UTF_8)).parts();
+  private static List<Part> scopes(Answer response) throws Exception {
+    assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
+    return TenantPartCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).parts();
   }
 
-  private static List<String> seen(RawHttps who) throws Exception {
-    return parts(who.post(PARTS + "?action=list", "{\"name\":\"parted\"}")).stream().map(Part::part).toList();
+  private static List<String> visibleScopes(RawHttps client) throws Exception {
+    return scopes(client.post(PARTS + "?action=list", "{\"name\":\"parted\"}")).stream().map(Part::part).toList();
   }
 
   @Test
@@ -55,13 +55,13 @@ class TenantPartRoutesIT {
     assertThat(put(tenant, "parted/team-a/sub/x").status()).isEqualTo(200);
     assertThat(put(tenant, "parted/team-ab/x").status()).isEqualTo(200);
 
-    assertThat(parts(limit(tenant, "parted", "team-a", "\"secrets\":5,\"versions\":9")))
+    assertThat(scopes(limit(tenant, "parted", "team-a", "\"secrets\":5,\"versions\":9")))
         .containsExactly(new Part("team-a", Map.of("secrets", 5L, "versions", 9L),
             Map.of("secrets", 1L, "versions", 1L, "bytes", 64L)));
-    assertThat(parts(limit(team, "parted", "team-a/sub", "\"bytes\":100")).getFirst().use()).containsEntry("bytes",
+    assertThat(scopes(limit(team, "parted", "team-a/sub", "\"bytes\":100")).getFirst().use()).containsEntry("bytes",
         64L);
-    parts(limit(cluster.client(1, TestCluster.SUPERUSER), "parted", "team-b", "\"value-bytes\":100"));
-    assertThat(parts(limit(tenant, "parted", "team-a", "\"versions\":0")).getFirst().limits())
+    scopes(limit(cluster.client(1, TestCluster.SUPERUSER), "parted", "team-b", "\"value-bytes\":100"));
+    assertThat(scopes(limit(tenant, "parted", "team-a", "\"versions\":0")).getFirst().limits())
         .isEqualTo(Map.of("secrets", 5L));
 
     assertThat(limit(team, "parted", "team-a", "\"secrets\":50").status()).isEqualTo(401);
@@ -73,9 +73,9 @@ class TenantPartRoutesIT {
     assertThat(limit(cluster.client(0, TestCluster.STRANGER), "parted", "team-a", "\"secrets\":50").status())
         .isEqualTo(401);
 
-    assertThat(seen(tenant)).containsExactly("team-a", "team-a/sub", "team-b");
-    assertThat(seen(team)).containsExactly("team-a", "team-a/sub");
-    assertThat(seen(cluster.client(0, SCOPE + "parted/team-b/role/auditor"))).containsExactly("team-b");
+    assertThat(visibleScopes(tenant)).containsExactly("team-a", "team-a/sub", "team-b");
+    assertThat(visibleScopes(team)).containsExactly("team-a", "team-a/sub");
+    assertThat(visibleScopes(cluster.client(0, SCOPE + "parted/team-b/role/auditor"))).containsExactly("team-b");
     assertThat(cluster.client(0, SCOPE + "other").post(PARTS + "?action=list", "{\"name\":\"parted\"}").status())
         .isEqualTo(401);
   }
@@ -83,8 +83,8 @@ class TenantPartRoutesIT {
   @Test
   void invalidScopeOrLimitIsRejected(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
-    for (String part : List.of("", "/team-a", "team-a/", "team-a//db")) {
-      assertThat(limit(pilot, "parted", part, "\"secrets\":1").header("X-Spike-Message"))
+    for (String scope : List.of("", "/team-a", "team-a/", "team-a//db")) {
+      assertThat(limit(pilot, "parted", scope, "\"secrets\":1").header("X-Spike-Message"))
           .isEqualTo(
               "part must be a folder inside the tenant, such as team-a or team-a/db, without a leading or trailing slash");
     }
@@ -124,7 +124,7 @@ class TenantPartRoutesIT {
           Instant.now().plus(TestCluster.TIMEOUT),
           _ -> new Writer.Authorized(beside, new Caller(TestCluster.SUPERUSER, "superuser", ""))).sequence()).join();
     }
-    assertThat(parts(limit(pilot, "alone", "team-a", "\"secrets\":1")).getFirst().use()).containsEntry("secrets", 1L);
+    assertThat(scopes(limit(pilot, "alone", "team-a", "\"secrets\":1")).getFirst().use()).containsEntry("secrets", 1L);
     TestCluster.await("the leader counts the others", () -> node.store().scopes().uncounted().isEmpty());
     String counted = pilot.post("/v1/audit/log", "{\"kind\":\"ScopeCounted\"}").body();
     assertThat(counted.split("\"position\"")).filteredOn(entry -> entry.contains("\"tenantName\":\"beside\""))
@@ -135,7 +135,7 @@ class TenantPartRoutesIT {
   void everyApiReportsScopeLimitAndUsage(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
-    parts(limit(pilot, "doors", "team-a", "\"secrets\":1"));
+    scopes(limit(pilot, "doors", "team-a", "\"secrets\":1"));
     String message = "scope team-a has reached its limit on secrets: the limit is 1 and current usage is 1";
     Answer refused = put(pilot, "doors/team-a/y");
     assertThat(refused.status()).isEqualTo(507);
@@ -158,16 +158,16 @@ class TenantPartRoutesIT {
   void concurrentWritesFillScopeExactly(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
     assertThat(put(pilot, "raced/team-a/first").status()).isEqualTo(200);
-    parts(limit(pilot, "raced", "team-a", "\"secrets\":10"));
-    List<Future<Integer>> answers = new ArrayList<>();
+    scopes(limit(pilot, "raced", "team-a", "\"secrets\":10"));
+    List<Future<Integer>> responses = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < 40; i++) {
         String path = "raced/team-a/" + i;
         RawHttps node = cluster.client(i % 3, TestCluster.SUPERUSER);
-        answers.add(threads.submit(() -> put(node, path).status()));
+        responses.add(threads.submit(() -> put(node, path).status()));
       }
     }
-    assertThat(answers).extracting(Future::get).containsOnly(200, 507).filteredOn(status -> status == 200).hasSize(9);
+    assertThat(responses).extracting(Future::get).containsOnly(200, 507).filteredOn(status -> status == 200).hasSize(9);
 
     cluster.node(cluster.leader()).raft().transferLeadership(null, TestCluster.TIMEOUT).join();
     cluster.awaitServing();

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisplayName("Invariant 10: a write is authorized as of its commit, and a read on one view")
 @ExtendWith(SharedCluster.class)
-class Invariant10RightsInForceIT {
+class Invariant10CurrentPermissionsIT {
 
   private static final Caller ALICE = new Caller(TestCluster.SUPERUSER, "superuser", "127.0.0.1");
   private static final String PATH = "db/creds";
@@ -60,14 +60,14 @@ class Invariant10RightsInForceIT {
     return new Writer(node.store(), node.raft()::submit, () -> Instant.now().plus(clockAhead.get()));
   }
 
-  private static Instant soon() {
+  private static Instant deadline() {
     return Instant.now().plusSeconds(30);
   }
 
   /** Creates a tenant and waits until {@code node} knows it. */
   private static int create(NexusNode node, String name) throws Exception {
     Outcome.Accepted created = new Writer(node.store(), node.raft()::submit, Instant::now).write("create " + name,
-        List.of(new TenantMutation.CreateTenant(name)), soon(), _ -> new Writer.Authorized(0, ALICE));
+        List.of(new TenantMutation.CreateTenant(name)), deadline(), _ -> new Writer.Authorized(0, ALICE));
     node.store().await(created.sequence()).join();
     return node.store().tenant(name).orElseThrow();
   }
@@ -80,7 +80,7 @@ class Invariant10RightsInForceIT {
   /**
    * Allows the first attempt while the tenant is created concurrently, and delegates later attempts to {@code then}.
    */
-  private Writer.Judge overtaken(NexusNode node, String tenant, Writer.Judge then) {
+  private Writer.Judge racingWithTenantCreation(NexusNode node, String tenant, Writer.Judge then) {
     return view -> {
       authorizedOn.add(view);
       return authorizedOn.size() == 1 ? new Writer.Authorized(create(node, tenant), ALICE) : then.on(view);
@@ -98,7 +98,7 @@ class Invariant10RightsInForceIT {
       throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "overtaken-" + leads;
-    Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), soon(), overtaken(node, name,
+    Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), deadline(), racingWithTenantCreation(node, name,
         _ -> new Writer.Authorized(node.store().tenant(name).orElseThrow(), ALICE)));
     int tenant = node.store().tenant(name).orElseThrow();
     assertThat(authorizedOn).hasSize(2);
@@ -115,7 +115,7 @@ class Invariant10RightsInForceIT {
   void writeDeniedOnReauthorizationLeavesNoEntry(boolean leads, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "revoked-" + leads;
-    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), overtaken(node, name, _ -> {
+    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), deadline(), racingWithTenantCreation(node, name, _ -> {
       throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "not any more");
     }))).isInstanceOf(Failure.class).hasMessage("not any more");
     assertThat(authorizedOn).hasSize(2);
@@ -127,8 +127,8 @@ class Invariant10RightsInForceIT {
   void reauthorizationStopsAtDeadline(boolean leads, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "late-" + leads;
-    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), soon(), view -> {
-      Writer.Authorized authorized = overtaken(node, name, ALWAYS_TOO_LATE).on(view);
+    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), deadline(), view -> {
+      Writer.Authorized authorized = racingWithTenantCreation(node, name, FAIL_IF_CALLED).on(view);
       clockAhead.set(Duration.ofHours(1));
       return authorized;
     })).isInstanceOf(TimeoutException.class).hasMessage("timed out while re-authorizing the write");
@@ -136,13 +136,13 @@ class Invariant10RightsInForceIT {
     assertNothingWritten(cluster, name);
   }
 
-  private static final Writer.Judge ALWAYS_TOO_LATE = _ -> {
+  private static final Writer.Judge FAIL_IF_CALLED = _ -> {
     throw new AssertionError("nobody is asked after the deadline");
   };
 
   private static void assertNothingWritten(TestCluster cluster, String name) throws Exception {
     NexusNode leader = cluster.node(cluster.leader());
-    reader(leader).confirm(soon());
+    reader(leader).confirm(deadline());
     int tenant = leader.store().tenant(name).orElseThrow();
     assertThat(leader.store().secret(tenant, PATH)).isEmpty();
   }
@@ -157,11 +157,11 @@ class Invariant10RightsInForceIT {
       throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "read-" + leads;
-    LogState answeredOn = readWhile(node, cluster, "tenants/" + name + "/" + PATH, name);
+    LogState readOn = readWhileCreatingTenant(node, cluster, "tenants/" + name + "/" + PATH, name);
     int tenant = node.store().tenant(name).orElseThrow();
     assertThat(authorizedOn.getFirst().authorization(tenant)).as("the result under the old permissions is discarded")
         .isZero();
-    assertThat(answeredOn.authorization(tenant)).isPositive();
+    assertThat(readOn.authorization(tenant)).isPositive();
   }
 
   @ParameterizedTest
@@ -171,8 +171,8 @@ class Invariant10RightsInForceIT {
     if (node.store().tenant("somebody-else").isEmpty()) {
       create(node, "somebody-else");
     }
-    LogState answeredOn = readWhile(node, cluster, path, "beside-" + path.length());
-    assertThat(authorizedOn).containsExactly(answeredOn);
+    LogState readOn = readWhileCreatingTenant(node, cluster, path, "beside-" + path.length());
+    assertThat(authorizedOn).containsExactly(readOn);
   }
 
   @Test
@@ -197,15 +197,15 @@ class Invariant10RightsInForceIT {
     Permissions permissions = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, path),
         "127.0.0.1");
-    return new Call(permissions, request, ReadMode.DEFAULT, soon());
+    return new Call(permissions, request, ReadMode.DEFAULT, deadline());
   }
 
   /** Reads {@code path} while a tenant is created. Returns the state on which the result was authorized. */
-  private LogState readWhile(NexusNode node, TestCluster cluster, String path, String begins) throws Exception {
-    return reader(node).read(call(cluster, path, begins), view -> {
+  private LogState readWhileCreatingTenant(NexusNode node, TestCluster cluster, String path, String newTenant) throws Exception {
+    return reader(node).read(call(cluster, path, newTenant), view -> {
       authorizedOn.add(view.state());
       if (authorizedOn.size() == 1) {
-        create(node, begins);
+        create(node, newTenant);
       }
       return view.state();
     }).value();
@@ -232,7 +232,7 @@ class Invariant10RightsInForceIT {
     }
     assertThat(statuses).hasSize(12).containsOnly(200);
     NexusNode node = node(cluster, true);
-    reader(node).confirm(soon());
+    reader(node).confirm(deadline());
     int tenant = node.store().tenant(name).orElseThrow();
     long inForce = node.store().state().authorization(tenant);
     long newest = node.store().state().sequence();

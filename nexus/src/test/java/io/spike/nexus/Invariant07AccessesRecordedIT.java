@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every cipher call and secret read is in the log exactly once, even if the node that served it restarts. */
 @Tag("faults")
-class Invariant07AnswersOnRecordIT {
+class Invariant07AccessesRecordedIT {
 
   private static final String ENCRYPT = "/v1/cipher/encrypt";
   private static final String DECRYPT = "/v1/cipher/decrypt";
@@ -27,14 +27,14 @@ class Invariant07AnswersOnRecordIT {
 
   @TempDir
   Path data;
-  private final List<String> asked = new ArrayList<>();
+  private final List<String> requestIds = new ArrayList<>();
 
   private String id(String what) {
-    asked.add(what + "-" + asked.size());
-    return Headers.REQUEST_ID + ": " + asked.getLast();
+    requestIds.add(what + "-" + requestIds.size());
+    return Headers.REQUEST_ID + ": " + requestIds.getLast();
   }
 
-  private void use(TestCluster cluster, int node) throws Exception {
+  private void sendRequests(TestCluster cluster, int node) throws Exception {
     RawHttps client = cluster.client(node, TestCluster.SUPERUSER);
     assertThat(client.post(ENCRYPT, "{\"plaintext\":\"c3Bpa2U=\"}", id("json")).status()).isEqualTo(200);
     byte[] blob = client.octets(ENCRYPT, new byte[100_000], id("large")).bytes();
@@ -53,9 +53,9 @@ class Invariant07AnswersOnRecordIT {
     List<LogEntry> entries = new ArrayList<>();
     RawHttps client = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     for (long next = 1, newest = 1; next <= newest;) {
-      Answer answer = client.post("/v1/audit/log", "{\"from\":" + next + ",\"kind\":\"AccessRecorded\"}");
-      assertThat(answer.status()).isEqualTo(200);
-      LogAnswer page = LogCodecs.ANSWER.decode(answer.body().getBytes(UTF_8));
+      Answer response = client.post("/v1/audit/log", "{\"from\":" + next + ",\"kind\":\"AccessRecorded\"}");
+      assertThat(response.status()).isEqualTo(200);
+      LogAnswer page = LogCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
       entries.addAll(page.entries());
       next = page.next();
       newest = page.newest();
@@ -78,15 +78,15 @@ class Invariant07AnswersOnRecordIT {
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets",
           "{\"path\":\"recorded\",\"values\":{}}").status()).isEqualTo(200);
       for (int i = 0; i < 3; i++) {
-        use(cluster, i);
+        sendRequests(cluster, i);
       }
       // Stop the node right after use, and then again without a quorum, so that its records wait for the next start.
       int node = cluster.follower();
-      use(cluster, node);
+      sendRequests(cluster, node);
       cluster.stop(node);
       cluster.startAgain(node);
       cluster.awaitServing();
-      use(cluster, node);
+      sendRequests(cluster, node);
       for (int i = 0; i < 3; i++) {
         if (i != node) {
           cluster.stop(i);
@@ -105,7 +105,7 @@ class Invariant07AnswersOnRecordIT {
       List<LogEntry.Access> accesses = entries.stream().flatMap(entry -> entry.accesses().stream())
           .filter(access -> access.operation().startsWith("cipher ") || access.operation().equals("secret get"))
           .toList();
-      assertThat(accesses).extracting(LogEntry.Access::request).containsExactlyInAnyOrderElementsOf(asked);
+      assertThat(accesses).extracting(LogEntry.Access::request).containsExactlyInAnyOrderElementsOf(requestIds);
       assertThat(accesses).allSatisfy(access -> {
         assertThat(access.actor()).isEqualTo(TestCluster.SUPERUSER);
         boolean read = access.operation().equals("secret get");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An unauthorized caller gets SPIKE's 401, and the denial is recorded in the log. */
 @ExtendWith(SharedCluster.class)
-class Invariant07DenialsOnRecordIT {
+class Invariant07DenialsRecordedIT {
 
   private static final Set<Operation> OPEN_TO_ALL = EnumSet.of(Operation.HEALTH_READ, Operation.CHECKPOINT_READ,
       Operation.SECRET_NAMES, Operation.WATCH, Operation.LOGIN, Operation.LOGIN_OPTIONS, Operation.TOKEN_CHANGE,
@@ -38,25 +38,25 @@ class Invariant07DenialsOnRecordIT {
     return denials;
   }
 
-  private static List<OpenedDescriptor> describedSince(EventStore store, long sequence, String actor) {
+  private static List<OpenedDescriptor> descriptorsSince(EventStore store, long sequence, String actor) {
     return LongStream.rangeClosed(sequence + 1, store.state().sequence())
         .filter(at -> store.log().entry(at).map(Entry::event).orElseThrow() instanceof AuditEvent.AccessDenied)
-        .mapToObj(at -> store.descriptor(at).orElseThrow()).filter(told -> told.actor().equals(actor)).toList();
+        .mapToObj(at -> store.descriptor(at).orElseThrow()).filter(descriptor -> descriptor.actor().equals(actor)).toList();
   }
 
   @Test
   void denialIsRecordedBeforeResponding401(TestCluster cluster)
       throws Exception {
-    RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/one");
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/one");
     EventStore store = cluster.shown();
     long before = store.state().sequence();
 
-    Answer put = stranger.post("/v1/store/secrets", "{\"path\":\"a\",\"values\":{}}");
+    Answer put = outsider.post("/v1/store/secrets", "{\"path\":\"a\",\"values\":{}}");
     assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/one")).hasSize(1);
-    Answer get = stranger.post("/v1/store/secrets?action=get", "{\"path\":\"a\"}");
-    Answer list = stranger.post("/v1/store/secrets?action=list", "{}");
-    Answer verify = stranger.post("/v1/bootstrap/verify", "{}");
-    Answer nodes = stranger.get("/v1/cluster");
+    Answer get = outsider.post("/v1/store/secrets?action=get", "{\"path\":\"a\"}");
+    Answer list = outsider.post("/v1/store/secrets?action=list", "{}");
+    Answer verify = outsider.post("/v1/bootstrap/verify", "{}");
+    Answer nodes = outsider.get("/v1/cluster");
 
     assertThat(put.status()).isEqualTo(401);
     assertThat(put.body()).isEqualTo("{\"err\":\"access_unauthorized\"}");
@@ -77,37 +77,37 @@ class Invariant07DenialsOnRecordIT {
     for (SpikeRoute<?> route : routes) {
       // Use one caller per route, since a caller's denials beyond ten per second are aggregated.
       String id = TestCluster.STRANGER + "/all/" + routes.indexOf(route);
-      RawHttps stranger = cluster.client(cluster.leader(), id);
+      RawHttps outsider = cluster.client(cluster.leader(), id);
       long before = store.state().sequence();
       String target = Routes.withAction(route.path(), route.action());
-      Answer answer = route.octets()
-          ? stranger.octets(target, new byte[]{1})
-          : route.method().equals("GET") ? stranger.get(target) : stranger.post(target, "{}");
+      Answer response = route.octets()
+          ? outsider.octets(target, new byte[]{1})
+          : route.method().equals("GET") ? outsider.get(target) : outsider.post(target, "{}");
 
-      assertThat(answer.status()).as(target).isEqualTo(401);
-      assertThat(answer.body()).as(target).contains("\"err\":\"access_unauthorized\"");
-      assertThat(answer.header("X-Spike-Message")).as("no reason").isEqualTo("permission denied");
+      assertThat(response.status()).as(target).isEqualTo(401);
+      assertThat(response.body()).as(target).contains("\"err\":\"access_unauthorized\"");
+      assertThat(response.header("X-Spike-Message")).as("no reason").isEqualTo("permission denied");
       assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/all/")).as(target).isNotEmpty();
-      List<OpenedDescriptor> told = describedSince(cluster.shown(), before, id);
-      assertThat(told).as(target).hasSize(1);
-      assertThat(told.getFirst().operation()).as(target).isEqualTo(route.operation().word());
-      assertThat(told.getFirst().policy()).as(target).matches("no policy allows [a-z]+|not of role /spike/[a-z/]+");
+      List<OpenedDescriptor> descriptors = descriptorsSince(cluster.shown(), before, id);
+      assertThat(descriptors).as(target).hasSize(1);
+      assertThat(descriptors.getFirst().operation()).as(target).isEqualTo(route.operation().word());
+      assertThat(descriptors.getFirst().policy()).as(target).matches("no policy allows [a-z]+|not of role /spike/[a-z/]+");
     }
     assertThat(routes).as("includes a route with a binary body").anyMatch(route -> route.octets());
   }
 
   @Test
   void checksRunInOrderJsonPermissionsFields(TestCluster cluster) throws Exception {
-    RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/two");
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/two");
 
-    assertThat(stranger.post("/v1/store/secrets", "{\"path\":\"no such path\"}").status()).isEqualTo(401);
-    assertThat(stranger.post("/v1/store/secrets", "{").status()).isEqualTo(400);
-    assertThat(stranger.post("/v1/nowhere", "{}").status()).isEqualTo(400);
+    assertThat(outsider.post("/v1/store/secrets", "{\"path\":\"no such path\"}").status()).isEqualTo(401);
+    assertThat(outsider.post("/v1/store/secrets", "{").status()).isEqualTo(400);
+    assertThat(outsider.post("/v1/nowhere", "{}").status()).isEqualTo(400);
   }
 
   @Test
   void denialFloodIsAggregatedWithoutLoss(TestCluster cluster) throws Exception {
-    RawHttps stranger = cluster.client(cluster.leader(), TestCluster.STRANGER + "/flood");
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/flood");
     EventStore store = cluster.shown();
     long before = store.state().sequence();
     int calls = 60;
@@ -115,7 +115,7 @@ class Invariant07DenialsOnRecordIT {
     for (int i = 0; i < calls; i++) {
       callers.add(Thread.ofVirtual().start(() -> {
         try {
-          stranger.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/none/x\"}");
+          outsider.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/none/x\"}");
         } catch (java.io.IOException e) {
           throw new java.io.UncheckedIOException(e);
         }
@@ -133,11 +133,11 @@ class Invariant07DenialsOnRecordIT {
 
   @Test
   void followerRecordsDenials(TestCluster cluster) throws Exception {
-    RawHttps stranger = cluster.client(cluster.follower(), TestCluster.STRANGER + "/three");
+    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.STRANGER + "/three");
     EventStore store = cluster.shown();
     long before = store.state().sequence();
 
-    assertThat(stranger.post("/v1/store/secrets?action=delete", "{\"path\":\"a\"}").status()).isEqualTo(401);
+    assertThat(outsider.post("/v1/store/secrets?action=delete", "{\"path\":\"a\"}").status()).isEqualTo(401);
     assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/three")).hasSize(1);
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A version past its {@code delete_version_after} counts as deleted on every route. */
 @ExtendWith(SharedCluster.class)
-class EndedVersionIT {
+class ExpiredVersionIT {
 
   private static final String READER = TestCluster.STRANGER + "/ended";
   private static final String GET = "/v1/store/secrets?action=get";
@@ -29,7 +29,7 @@ class EndedVersionIT {
   }
 
   /** Writes a version and waits for it to expire. Returns the position of the write. */
-  private String ended(String path) throws IOException {
+  private String writeExpired(String path) throws IOException {
     assertThat(superuser.text("PUT", "/v1/secret/metadata/" + path, "{\"delete_version_after\":\"1ms\"}").status())
         .isEqualTo(204);
     Answer written = superuser.post(WRITE, "{\"path\":\"" + path + "\",\"values\":{\"old\":\"1\"}}");
@@ -46,14 +46,14 @@ class EndedVersionIT {
 
   @Test
   void onlySuperuserReadsExpiredVersionAsOf() throws Exception {
-    String then = "X-Spike-As-Of: " + ended("ended/then");
-    assertThat(reader.post(GET, "{\"path\":\"ended/then\"}", then).status()).isEqualTo(401);
-    assertThat(superuser.post(GET, "{\"path\":\"ended/then\"}", then).body()).isEqualTo("{\"data\":{\"old\":\"1\"}}");
+    String asOf = "X-Spike-As-Of: " + writeExpired("ended/then");
+    assertThat(reader.post(GET, "{\"path\":\"ended/then\"}", asOf).status()).isEqualTo(401);
+    assertThat(superuser.post(GET, "{\"path\":\"ended/then\"}", asOf).body()).isEqualTo("{\"data\":{\"old\":\"1\"}}");
   }
 
   @Test
   void patchDoesNotReviveExpiredValues() throws Exception {
-    ended("ended/patched");
+    writeExpired("ended/patched");
     for (String cas : new String[]{"", ",\"cas\":1"}) {
       Answer patched = reader.post(WRITE,
           "{\"path\":\"ended/patched\",\"patch\":true,\"values\":{\"new\":\"2\"}" + cas + "}");
@@ -65,14 +65,14 @@ class EndedVersionIT {
 
   @Test
   void nextWriteDoesNotReportExpiredKeys() throws Exception {
-    ended("ended/written");
+    writeExpired("ended/written");
     assertThat(reader.post(WRITE, "{\"path\":\"ended/written\",\"values\":{\"new\":\"2\"}}").body())
         .isEqualTo("{\"version\":2,\"lostKeys\":[],\"neighbours\":[]}");
   }
 
   @Test
   void expiredVersionIsDescribedAsDeleted() throws Exception {
-    ended("ended/told/a");
+    writeExpired("ended/told/a");
     String body = "{\"path\":\"ended/told/a\"}";
     for (RawHttps caller : new RawHttps[]{superuser, reader}) {
       assertThat(caller.post("/v1/secrets/details", body).body()).contains("\"currentVersion\":0",
@@ -110,7 +110,7 @@ class EndedVersionIT {
 
   @Test
   void deleteDoesNotReportExpiredVersionAsCurrent() throws Exception {
-    ended("ended/current");
+    writeExpired("ended/current");
     assertThat(superuser.post("/v1/secrets/delete", "{\"path\":\"ended/current\",\"versions\":[2]}").body())
         .isEqualTo("{\"currentVersion\":0}");
   }
