@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class AuditIndexRebuildIT {
 
-  private static final String FOLDER = "trail/built-anew/";
+  private static final String FOLDER = "trail/rebuilt/";
   private static final int SECRETS = 20;
   private static final int QUERIES = 300;
 

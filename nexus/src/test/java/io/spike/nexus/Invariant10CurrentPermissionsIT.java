@@ -137,7 +137,7 @@ class Invariant10CurrentPermissionsIT {
   }
 
   private static final Writer.Judge FAIL_IF_CALLED = _ -> {
-    throw new AssertionError("nobody is asked after the deadline");
+    throw new AssertionError("authorized again after the deadline");
   };
 
   private static void assertNothingWritten(TestCluster cluster, String name) throws Exception {
@@ -178,12 +178,12 @@ class Invariant10CurrentPermissionsIT {
   @Test
   void repeatedReadForgetsFirstAllowingPolicy(TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, true);
-    Call call = call(cluster, "tenants/given-anew/" + PATH, "given-anew");
+    Call call = call(cluster, "tenants/repeated-read/" + PATH, "repeated-read");
     reader(node).read(call, view -> {
       authorizedOn.add(view.state());
       if (authorizedOn.size() == 1) {
-        call.isGivenBy("policy revoked version 1", "given-anew");
-        create(node, "given-anew");
+        call.isGivenBy("policy revoked version 1", "repeated-read");
+        create(node, "repeated-read");
       }
       return "";
     });

@@ -172,9 +172,9 @@ class KvRacesIT {
 
   @Test
   void casZeroSucceedsAfterConcurrentRemoval() throws Exception {
-    other.write("races/anew", "old", ANY);
-    afterLookup.set(() -> remove("races/anew"));
-    assertThat(slow.write("races/anew", "new", OptionalLong.of(0))).isEqualTo(2);
+    other.write("races/recreated", "old", ANY);
+    afterLookup.set(() -> remove("races/recreated"));
+    assertThat(slow.write("races/recreated", "new", OptionalLong.of(0))).isEqualTo(2);
   }
 
   @Test

@@ -261,7 +261,7 @@ final class RawHttps {
     String text = new String(bytes, StandardCharsets.UTF_8);
     int end = text.indexOf("\r\n\r\n");
     if (end < 0) {
-      throw new IOException("no answer, but " + bytes.length + " bytes");
+      throw new IOException("incomplete response of " + bytes.length + " bytes");
     }
     String[] lines = text.substring(0, end).split("\r\n", -1);
     Map<String, String> headers = new LinkedHashMap<>();

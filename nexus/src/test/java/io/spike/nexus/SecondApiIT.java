@@ -83,7 +83,7 @@ class SecondApiIT {
         line -> auditListener.accept(line), node.state(),
         reader::confirm);
     server = MtlsServer
-        .start(MtlsServer.Settings.of("faces", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+        .start(MtlsServer.Settings.of("second-api", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             cluster.identity("spiffe://spike.ist/spike/nexus/1"), _ -> true, Limits.MAX_BODY_BYTES), router);
     superuser = new RawHttps(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus, server.port());
     outsider = new RawHttps(cluster.identity(TestCluster.STRANGER), cluster.roles::isNexus, server.port());
@@ -96,19 +96,19 @@ class SecondApiIT {
 
   @Test
   void bothApisShareSecrets() throws Exception {
-    Answer put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}", KvApi.NAMESPACE + ": faces");
+    Answer put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}", KvApi.NAMESPACE + ": second-api");
     assertThat(put.status()).as(put.body()).isEqualTo(200);
     assertThat(put.body()).isEqualTo("{\"version\":1}");
     Answer got = superuser.post(SPIKE + "?action=list", "{}");
-    assertThat(got.body()).contains("tenants/faces/team/db(main)");
-    assertThat(superuser.text("GET", DATA + "team/db(main)", "", KvApi.NAMESPACE + ": faces").body())
+    assertThat(got.body()).contains("tenants/second-api/team/db(main)");
+    assertThat(superuser.text("GET", DATA + "team/db(main)", "", KvApi.NAMESPACE + ": second-api").body())
         .isEqualTo("{\"user\":\"a\"}");
 
-    assertThat(superuser.post(SPIKE, "{\"path\":\"faces\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
-    Answer deleted = superuser.text("DELETE", DATA + "faces", "");
+    assertThat(superuser.post(SPIKE, "{\"path\":\"second-api\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
+    Answer deleted = superuser.text("DELETE", DATA + "second-api", "");
     assertThat(deleted.status()).isEqualTo(204);
     assertThat(deleted.header("X-Kv-Index")).startsWith("1.");
-    assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"faces\"}").status()).isEqualTo(404);
+    assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"second-api\"}").status()).isEqualTo(404);
   }
 
   @Test

@@ -72,9 +72,9 @@ class TenantRoutesIT {
     assertThat(pilot.post(TENANTS, "{\"name\":\"made\"}").status()).isEqualTo(409);
     assertThat(pilot.post(TENANTS + "?action=get", "{\"name\":\"never-made\"}").status()).isEqualTo(404);
     assertThat(pilot.post(TENANTS, "{\"name\":\"Made\"}").status()).isEqualTo(400);
-    Answer unknown = pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"wishes\":3}}");
+    Answer unknown = pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"widgets\":3}}");
     assertThat(unknown.status()).isEqualTo(400);
-    assertThat(unknown.header("X-Spike-Message")).contains("unknown limit 'wishes': expected one of secrets,");
+    assertThat(unknown.header("X-Spike-Message")).contains("unknown limit 'widgets': expected one of secrets,");
     assertThat(pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"secrets\":-1}}").status()).isEqualTo(400);
     assertThat(cluster.client(0, TestCluster.STRANGER).post(TENANTS, "{\"name\":\"x\"}").status()).isEqualTo(401);
   }

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
-  static final String STRANGER = "spiffe://spike.ist/workload/stranger";
+  static final String STRANGER = "spiffe://spike.ist/workload/outsider";
   /** The audience of JWT-SVIDs that can log in, and the tenant that they are restricted to. */
   static final String JWT_AUDIENCE = "vault-clients";
   static final String JWT_TENANT = "by-jwt";

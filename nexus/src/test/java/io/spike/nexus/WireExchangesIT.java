@@ -29,7 +29,7 @@ class WireExchangesIT {
 
   private static final int MIN_EXCHANGES = 250;
   private static final String ROLES = "spiffe://spike.ist/spike/";
-  private static final Map<String, String> CALLERS = Map.of("superuser", TestCluster.SUPERUSER, "stranger",
+  private static final Map<String, String> CALLERS = Map.of("superuser", TestCluster.SUPERUSER, "outsider",
       TestCluster.STRANGER, "app", "spiffe://spike.ist/workload/app", "lite", ROLES + "workload/role/lite",
       "bootstrap", ROLES + "bootstrap", "nexus", ROLES + "nexus/1", "recover", ROLES + "pilot/role/recover", "restore",
       ROLES + "pilot/role/restore");

@@ -180,12 +180,12 @@ class TrustedIssuerTest {
   void storedPublicServiceRoleNeedsSeparateIdPerOwner(String template, boolean works) throws Exception {
     String url = "https://app.terraform.io";
     TrustedIssuer issuer = stored(url, List.of("spike"), "", template);
-    JWTClaimsSet.Builder claims = claims("a").issuer(url).claim("terraform_organization_name", "stranger")
+    JWTClaimsSet.Builder claims = claims("a").issuer(url).claim("terraform_organization_name", "outsider")
         .claim("terraform_workspace_name", "prod");
     String jwt = SIGNER.sign(claims);
 
     if (works) {
-      assertThat(path(issuer, jwt)).isEqualTo("/tfc/stranger/prod");
+      assertThat(path(issuer, jwt)).isEqualTo("/tfc/outsider/prod");
     } else {
       assertThatThrownBy(() -> path(issuer, jwt)).hasMessageContaining("terraform_organization_name=NAME");
     }
