@@ -32,18 +32,18 @@ class AttributeRulesTest {
   @ValueSource(strings = {"", "shop", "spiffe://example.org", "spiffe://example.org/", "spiffe://Example.org/a",
       "spiffe://example.org/.*", "spiffe://example.org/a/../b", "spiffe://example.org/a//b",
       "spiffe://example.org/a\n"})
-  void aWorkloadSecretNeedsOneSpiffeId(String id) {
+  void workloadSecretRejectsInvalidSpiffeId(String id) {
     assertThat(check(SecretType.WORKLOAD, id, "a")).startsWith("spiffeId ");
   }
 
   @Test
-  void onlyAWorkloadSecretHasASpiffeId() {
+  void onlyWorkloadSecretAllowsSpiffeId() {
     assertThat(check(SecretType.WORKLOAD, "spiffe://example.org/ns/web/sa/Shop_1.x", "a")).isNull();
     assertThat(check(SecretType.RAW, "spiffe://example.org/a", "a")).startsWith("spiffeId is allowed only");
   }
 
   @Test
-  void aKubernetesSecretNeedsAPlaceAndKeysThatKubernetesAccepts() {
+  void kubernetesSecretRequiresValidPathAndKeys() {
     for (String path : List.of("global_secrets/ca.example", "namespaces/web/secrets/db")) {
       assertThat(check(SecretType.KUBERNETES, "", CLUSTER + path)).isNull();
       assertThat(SecretLocation.parse(CLUSTER + path)).map(SecretLocation::path).contains(CLUSTER + path);
@@ -69,7 +69,7 @@ class AttributeRulesTest {
   }
 
   @Test
-  void aValidityPeriodIsNotEmpty() {
+  void validityPeriodMustNotBeEmpty() {
     assertThat(period(Instant.EPOCH, Instant.EPOCH.plusNanos(1))).isNull();
     assertThat(period(Instant.EPOCH, Instant.EPOCH)).startsWith("expirationDate must be later");
     assertThat(period(Instant.EPOCH.minusNanos(1), Instant.EPOCH)).startsWith("notBefore must be in the years");

@@ -15,13 +15,13 @@ class BackoffTest {
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(1));
 
   @Test
-  void delayDoublesUpToTheMaximumWithoutOverflow() {
+  void delayDoublesUpToMaximumWithoutOverflow() {
     assertThat(LongStream.of(0, 1, 2, 3, 4, 63, 64, Long.MAX_VALUE).mapToObj(retry -> BACKOFF.delay(retry).toMillis()))
         .containsExactly(100L, 200L, 400L, 800L, 1000L, 1000L, 1000L, 1000L);
   }
 
   @Test
-  void jitterCoversItsRangeAndIsRepeatableWithASeed() {
+  void seededJitterIsRepeatableAndCoversRange() {
     List<Long> delays = jittered(7);
 
     assertThat(delays).allMatch(millis -> millis >= 500 && millis <= 1250).anyMatch(millis -> millis < 520)

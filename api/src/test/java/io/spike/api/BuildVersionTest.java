@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class BuildVersionTest {
 
   @Test
-  void theVersionIsTheProjects() throws IOException {
+  void versionMatchesPom() throws IOException {
     assertThat(Files.readString(Path.of("pom.xml"))).containsPattern(
         "<version>" + BuildVersion.CURRENT.replace(".", "\\.") + "(-SNAPSHOT)?</version>");
   }

@@ -12,13 +12,13 @@ class GoDurationTest {
 
   @ParameterizedTest
   @CsvSource({"90s, PT1M30S", "1h30m, PT1H30M", "500ms, PT0.5S", "1.5s, PT1.5S", "100us, PT0.0001S"})
-  void goesSyntaxIsRead(String text, Duration duration) {
+  void parsesGoSyntax(String text, Duration duration) {
     assertThat(GoDuration.parse(text)).isEqualTo(duration);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "5", "s", "5x", "5s ", "-5s", "1s1", "0s", "24h1ns", "999999999h"})
-  void anythingElseIsRefused(String text) {
+  void rejectsInvalidDurations(String text) {
     assertThatThrownBy(() -> GoDuration.parse(text)).isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("'" + text + "' is not a valid duration");
   }

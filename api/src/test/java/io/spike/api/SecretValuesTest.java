@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 class SecretValuesTest {
 
   @Test
-  void namesAreInTheOrderOfTheirUtf8Bytes() {
+  void namesAreSortedByUtf8Bytes() {
     String beyondBmp = new String(Character.toChars(0x1f511));
     SecretValues values = SecretValues.of(Map.of("b", "", "B", "", "a", "", "ab", "", "\uffee", "", beyondBmp, ""));
     assertThat(values.names()).containsExactly("B", "a", "ab", "b", "\uffee", beyondBmp);
   }
 
   @Test
-  void closingOverwritesTheValues() {
+  void closeZeroesValues() {
     SecretValues values = SecretValues.of(Map.of("k", "canary"));
     byte[] held = values.utf8("k");
     values.close();
@@ -23,12 +23,12 @@ class SecretValuesTest {
   }
 
   @Test
-  void theTextFormShowsNeitherNamesNorValues() {
+  void toStringHidesNamesAndValues() {
     assertThat(SecretValues.of(Map.of("user", "canary"))).hasToString("SecretValues[1 names]");
   }
 
   @Test
-  void equalNamesAndValuesAreEqual() {
+  void equalityComparesNamesAndValues() {
     assertThat(SecretValues.of(Map.of("a", "1", "b", "2"))).isEqualTo(SecretValues.of(Map.of("b", "2", "a", "1")))
         .hasSameHashCodeAs(SecretValues.of(Map.of("b", "2", "a", "1")))
         .isNotEqualTo(SecretValues.of(Map.of("a", "1", "b", "3")))
@@ -36,7 +36,7 @@ class SecretValuesTest {
   }
 
   @Test
-  void aLoneSurrogateBecomesTheReplacementCharacter() {
+  void loneSurrogateBecomesReplacementCharacter() {
     assertThat(SecretValues.of(Map.of("k", "a\ud800b")).toMap()).isEqualTo(Map.of("k", "a\ufffdb"));
   }
 }

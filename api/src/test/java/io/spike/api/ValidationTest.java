@@ -13,13 +13,13 @@ class ValidationTest {
   @ValueSource(strings = {"a", "tenants/acme/db/creds", "/a//b/", "a.b_c-d/(?+*|[]{}\\)", "..", "a/../b", "a b",
       "a,b:c",
       "me@example.org/50%", "^a$", "Zürich/schlüssel", "\uD83D\uDD11", "a\u2028b"})
-  void pathsAreAnyText(String path) {
+  void pathAcceptsArbitraryText(String path) {
     assertThat(Validation.secretPath(path)).isNull();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a\n", "a\tb", "a\u0000", "\u007f", "\u0085"})
-  void aControlCharacterIsRefusedWithItsField(String text) {
+  void controlCharacterErrorNamesField(String text) {
     assertThat(Validation.secretPath(text)).startsWith("path must not contain control characters");
     assertThat(Validation.keyName(text)).startsWith("key name must not contain control characters");
     assertThat(Validation.policyName(text)).startsWith("name must not contain control characters");
@@ -28,18 +28,18 @@ class ValidationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a\uD83D", "\uDD11a", "\uDD11\uD83D"})
-  void halfACharacterIsRefused(String path) {
+  void pathRejectsLoneSurrogate(String path) {
     assertThat(Validation.secretPath(path)).isEqualTo("path is not well-formed Unicode text");
   }
 
   @Test
-  void aPathOf500BytesIsAcceptedAndOneOf501IsRefusedWithTheLimit() {
+  void pathIsLimitedTo500Bytes() {
     assertThat(Validation.secretPath("a".repeat(500))).isNull();
     assertThat(Validation.secretPath("a".repeat(501))).isEqualTo("path must be at most 500 bytes long, not 501");
   }
 
   @Test
-  void anEmptyPathIsRefused() {
+  void emptyPathIsRejected() {
     assertThat(Validation.secretPath("")).isEqualTo("path must not be empty");
   }
 
@@ -47,13 +47,13 @@ class ValidationTest {
   @ValueSource(strings = {"user", "a-b_c D9", " ", "-", "spring.datasource.password", "tls.crt", "DB PASSWORD",
       "schlüssel",
       "a/b", "a=b"})
-  void namesOfKeysAndPoliciesAreAnyText(String name) {
+  void keyAndPolicyNamesAcceptArbitraryText(String name) {
     assertThat(Validation.keyName(name)).isNull();
     assertThat(Validation.policyName(name)).isNull();
   }
 
   @Test
-  void aKeyNameOf250BytesIsAcceptedAndOneOf251IsRefusedWithTheLimit() {
+  void keyNameIsLimitedTo250Bytes() {
     assertThat(Validation.keyName("k".repeat(250))).isNull();
     assertThat(Validation.keyName("k".repeat(251))).isEqualTo("key name must be at most 250 bytes long, not 251");
     assertThat(Validation.keyName("ü".repeat(125))).isNull();
@@ -64,26 +64,26 @@ class ValidationTest {
   @ValueSource(strings = {"spiffe://a", "^spiffe://a$", "^spiffe://example\\.org/.*$", "spiffe://a/b/",
       "^spiffe://.*/x_y//z",
       "spiffe://[a-z]+/(b)?", "spiffe://a/b/c$"})
-  void idPatternsThatSpikeAcceptsAreAccepted(String pattern) {
+  void idPatternAcceptsUpstreamPatterns(String pattern) {
     assertThat(Validation.spiffeIdPattern(pattern)).isNull();
   }
 
   @Test
-  void idPatternsAreAnyTextUpToTheLimit() {
+  void idPatternAcceptsAnyTextWithinLimit() {
     assertThat(Validation.spiffeIdPattern("(?i)^spiffe://a_b/(c|d)/[^/]{1,9}$")).isNull();
     assertThat(Validation.spiffeIdPattern("")).isEqualTo("spiffeidPattern must not be empty");
     assertThat(Validation.spiffeIdPattern("a".repeat(1001))).contains("at most 1000 bytes");
   }
 
   @Test
-  void pathPatternsAreAnyTextAsPathsAre() {
+  void pathPatternAcceptsAnyTextWithinLimit() {
     assertThat(Validation.pathPattern("^Zürich/(?:b|c d)[d]{1,2}\\.$")).isNull();
     assertThat(Validation.pathPattern("a".repeat(501)))
         .isEqualTo("pathPattern must be at most 500 bytes long, not 501");
   }
 
   @Test
-  void oneBadNameAmongTheValuesIsFound() {
+  void keyNamesReportsInvalidName() {
     assertThat(Validation.keyNames(SecretValues.of(Map.of("good", "1", "b\td", "2")))).startsWith("key name");
     assertThat(Validation.keyNames(SecretValues.none())).isNull();
     assertThat(Validation.keyNames(null)).isNull();

@@ -14,7 +14,7 @@ class WireNamesTest {
   @CsvSource({"API_BAD_REQUEST, api_bad_request, 400", "ACCESS_UNAUTHORIZED, access_unauthorized, 401",
       "API_NOT_FOUND, api_not_found, 404", "API_INTERNAL_ERROR, api_internal_error, 500",
       "STATE_NOT_READY, state_not_ready, 503"})
-  void codesHaveSpikesStringsAndStatuses(ErrorCode code, String wire, int status) {
+  void errorCodesMatchUpstreamNamesAndStatuses(ErrorCode code, String wire, int status) {
     assertThat(code.wire()).isEqualTo(wire);
     assertThat(code.status()).isEqualTo(status);
     assertThat(ErrorCode.fromWire(wire)).isEqualTo(code);
@@ -22,7 +22,7 @@ class WireNamesTest {
   }
 
   @Test
-  void anUnknownCodeIsAGeneralFailureAndAnEmptyOneNone() {
+  void unknownCodeIsGeneralFailureAndEmptyIsNull() {
     assertThat(ErrorCode.fromWire("shamir_nil_shard")).isEqualTo(ErrorCode.GEN_GENERAL_FAILURE);
     assertThat(ErrorCode.fromWire("")).isNull();
     assertThat(ErrorCode.fromWire(null)).isNull();
@@ -39,7 +39,7 @@ class WireNamesTest {
   }
 
   @Test
-  void statesOfANewerVersionAreReadAsUnknown() {
+  void unrecognizedStatesParseAsUnknown() {
     assertThat(NodeRole.fromWire("witness")).isEqualTo(NodeRole.UNKNOWN);
     assertThat(SealState.fromWire("melting")).isEqualTo(SealState.UNKNOWN);
     assertThat(KeeperState.fromWire("tired")).isEqualTo(KeeperState.UNKNOWN);
@@ -47,14 +47,14 @@ class WireNamesTest {
   }
 
   @Test
-  void positionsReadBackAndCompareByEpochFirst() {
+  void positionsParseAndCompareByEpochFirst() {
     assertThat(Position.parse("2.7")).isEqualTo(new Position(2, 7)).hasToString("2.7")
         .isGreaterThan(Position.parse("1.900")).isLessThan(Position.parse("2.8"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "1", "1.", ".1", "a.b", "1.2.3", "-1.2", "1.-2"})
-  void anythingElseIsNoPosition(String text) {
+  void malformedPositionIsRejected(String text) {
     assertThatThrownBy(() -> Position.parse(text)).isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("position ");
   }

@@ -31,7 +31,7 @@ class ConnectionGateTest {
   private static final int HANDSHAKES = 8;
 
   @Test
-  void anUnprovenAddressIsGivenEightRequestsAtATimeAndMoreOnceItAnswers() throws Exception {
+  void newAddressIsLimitedToEightConcurrentRequests() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch eight = new CountDownLatch(HANDSHAKES);
     CountDownLatch open = new CountDownLatch(1);
@@ -61,7 +61,7 @@ class ConnectionGateTest {
   }
 
   @Test
-  void oneConnectionCarriesManyRequestsAtATime() throws Exception {
+  void concurrentRequestsShareOneConnection() throws Exception {
     int callers = 40;
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch inside = new CountDownLatch(callers);
@@ -89,9 +89,9 @@ class ConnectionGateTest {
     }
   }
 
-  /** Each has a connection of its own for minutes, and would keep everybody else waiting. */
+  /** Each holds its own connection for minutes, and would otherwise block all other callers. */
   @Test
-  void watchesAndUploadsLeaveTheirTurnOnceTheyAreConnected() throws Exception {
+  void watchesAndUploadsReleasePermitOnceConnected() throws Exception {
     int callers = 2 * HANDSHAKES;
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch uploads = new CountDownLatch(callers);
@@ -130,7 +130,7 @@ class ConnectionGateTest {
   }
 
   @Test
-  void aCallThatGetsNoTurnHasTimeLeftForAnotherNode() throws Exception {
+  void callWithoutPermitFailsOverBeforeDeadline() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch full = new CountDownLatch(HANDSHAKES);
     try (FakeNode busy = FakeNode.start(authority, _ -> {
@@ -153,9 +153,9 @@ class ConnectionGateTest {
     }
   }
 
-  /** Its timeout would else come on top of the wait, and exceed the deadline. */
+  /** Otherwise the request's timeout would add to the wait and exceed the deadline. */
   @Test
-  void aRequestIsMadeWhenItsTurnHasCome() throws Exception {
+  void requestIsBuiltOnlyAfterPermitIsAcquired() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch full = new CountDownLatch(HANDSHAKES);
     try (FakeNode node = FakeNode.start(authority, _ -> {
@@ -174,13 +174,13 @@ class ConnectionGateTest {
       }
       full.await();
       assertThatThrownBy(() -> transport.send(node.address(), () -> {
-        throw new AssertionError("made before its turn");
+        throw new AssertionError("built before a permit was acquired");
       }, null, 0)).isInstanceOf(HttpConnectTimeoutException.class);
     }
   }
 
   @Test
-  void anAddressIsSilentOnlyWhileSomebodyWaitsForIt() throws Exception {
+  void addressIsUnresponsiveOnlyWhileRequestIsPending() throws Exception {
     ConnectionGate gate = new ConnectionGate(true);
     assertThat(gate.isMute(Duration.ZERO)).isFalse();
     gate.enter(0);
@@ -194,7 +194,7 @@ class ConnectionGateTest {
   }
 
   @Test
-  void whoWaitsForAnAddressThatFailsLearnsItAtOnce() throws Exception {
+  void connectionFailureWakesWaitersImmediately() throws Exception {
     ConnectionGate gate = new ConnectionGate(false);
     for (int i = 0; i < HANDSHAKES; i++) {
       gate.enter(0);

@@ -31,18 +31,18 @@ class EndpointsTest {
   }
 
   @Test
-  void withoutALeaderTheConfiguredOrderHolds() {
+  void configuredOrderAppliesWithoutLeader() {
     assertThat(round()).containsExactly(A, B, C);
   }
 
   @Test
-  void theLeaderComesFirstAndOnce() {
+  void leaderIsTriedFirstAndOnce() {
     endpoints.learnLeader("https://c:1");
     assertThat(round()).containsExactly(C, A, B);
   }
 
   @Test
-  void whoAsksForTheGivenAddressesAloneLearnsNoLeader() {
+  void disabledDiscoveryIgnoresLeaderHint() {
     Endpoints given = new Endpoints(List.of(B), false, "");
     given.learnLeader("https://c:1");
     assertThat(given.next(Set.of(), false)).isEqualTo(B);
@@ -50,21 +50,21 @@ class EndpointsTest {
   }
 
   @Test
-  void aLeaderThatIsNotConfiguredIsAskedToo() {
+  void unconfiguredLeaderIsTried() {
     endpoints.learnLeader("https://d:1/");
     assertThat(round()).containsExactly(URI.create("https://d:1"), A, B, C);
   }
 
   @Test
-  void otherMembersAreAskedLast() {
+  void discoveredMembersAreTriedLast() {
     endpoints.learnMembers("https://b:1,nonsense,https://d:1");
     assertThat(round()).containsExactly(A, B, C, URI.create("https://d:1"));
     endpoints.learnMembers("https://b:1");
-    assertThat(round()).as("who left is forgotten").containsExactly(A, B, C);
+    assertThat(round()).as("a removed member is forgotten").containsExactly(A, B, C);
   }
 
   @Test
-  void whatAnyNodeAnswersIsAskedInTheOwnZoneFirst() {
+  void localReadPrefersOwnZone() {
     endpoints.learnLeader("https://a:1");
     endpoints.learnMembers("https://a:1;zone=west,https://b:1;zone=east,https://c:1");
     assertThat(endpoints.next(Set.of(), true)).isEqualTo(B);
@@ -75,16 +75,16 @@ class EndpointsTest {
   }
 
   @Test
-  void anAddressThatFailedComesLastAndIsNoLongerBelievedToLead() {
+  void failedLeaderIsTriedLast() {
     endpoints.learnLeader("https://a:1");
     endpoints.failed(A);
     endpoints.learnLeader("https://a:1");
     assertThat(round()).containsExactly(B, C, A);
   }
 
-  /** Many answers at a time name the leader, also while it fails. */
+  /** Many concurrent responses name the leader, even while it is failing. */
   @Test
-  void aLeaderThatFailedIsLearntAgainHoweverManyTellOfIt() throws Exception {
+  void failedLeaderIsRelearnedUnderConcurrentHints() throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     Thread other = Thread.ofPlatform().start(() -> {
       while (!over.get()) {
@@ -105,14 +105,14 @@ class EndpointsTest {
   }
 
   @Test
-  void anAddressThatAnsweredAgainIsBackInItsPlace() {
+  void recoveredAddressRegainsItsPosition() {
     endpoints.failed(A);
     endpoints.answered(A);
     assertThat(round()).containsExactly(A, B, C);
   }
 
   @Test
-  void nonsenseAboutTheLeaderIsIgnored() {
+  void malformedLeaderHintIsIgnored() {
     endpoints.learnLeader("http://b:1");
     endpoints.learnLeader("::");
     assertThat(round()).containsExactly(A, B, C);
@@ -121,13 +121,13 @@ class EndpointsTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "a:1", "http://a:1", "https://", "https://a:1/x", "https://u@a:1", "https://a:1?x",
       "h ttps"})
-  void anAddressIsAnHttpsUrlWithAHostAndNothingElse(String address) {
+  void parseRejectsAnythingButHttpsHostAndPort(String address) {
     assertThatThrownBy(() -> Endpoints.parse(address)).isInstanceOf(IllegalArgumentException.class)
         .hasMessage("address '" + address + "' is not of the form https://host:port");
   }
 
   @Test
-  void aTrailingSlashAndSpacesAreForgiven() {
+  void parseAllowsTrailingSlashAndSpaces() {
     assertThat(Endpoints.parse(" https://a:1/ ")).isEqualTo(A);
   }
 }

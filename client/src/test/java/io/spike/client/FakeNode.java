@@ -23,7 +23,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** A server with a Nexus identity that notes what it is asked and answers what the test says. */
+/** A server with a Nexus identity that records requests and sends scripted responses. */
 final class FakeNode implements AutoCloseable {
 
   static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
@@ -31,11 +31,14 @@ final class FakeNode implements AutoCloseable {
   private static final Duration GRACE = Duration.ofMillis(100);
   private static final int MAX_BODY = 1 << 20;
 
-  /** What came in, and from which port. */
+  /** A received request and its source port. */
   record Seen(String target, String requestId, String body, String asOf, String consistency, int port,
       String authorization) {}
 
-  /** What goes out; status 0 means nothing, ever, -1 the end of the connection, -200 a good answer that never ends, and -201 one that comes slowly. */
+  /**
+   * A scripted response. Special statuses: 0 never responds, -1 closes the connection, -200 sends a successful response
+   * that never ends, and -201 sends one slowly.
+   */
   record Reply(int status, String body, Map<String, String> headers) {
 
     static Reply ok(String body) {
@@ -58,7 +61,7 @@ final class FakeNode implements AutoCloseable {
       return new Reply(-200, beginning, Map.of());
     }
 
-    /** One character each tenth of a second. */
+    /** Sends one character every 100 ms. */
     static Reply slow(String body) {
       return new Reply(-201, body, Map.of());
     }

@@ -32,7 +32,7 @@ class IntegrationsTest {
   private final DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
 
   @Test
-  void aJavaSpiffeSourceAuthenticatesBeforeAndAfterTheAuthorityIsReplaced(@TempDir Path directory) throws Exception {
+  void javaSpiffeSourceSurvivesCaRotation(@TempDir Path directory) throws Exception {
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
         X509Source x509 = DefaultX509Source.newSource(DefaultX509Source.X509SourceOptions.builder().initTimeout(TIMEOUT)
             .spiffeSocketPath(api.listen(directory.resolve("private/api.sock"), Registrations.everyone(APP)).endpoint())

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 class ReadTimeoutTest {
 
   @Test
-  void anAnswerWhoseTimeIsUpWhenItBeginsIsEndedOnceItsTakerIsSubscribed() {
-    // The second is looked after behind whatever the first has begun by then.
+  void expiredResponseFailsOnlyAfterSubscription() {
+    // The second timeout is processed after any work that the first has already started.
     Taker first = new Taker(() -> expectEnd(new Taker(() -> {})));
     expectEnd(first);
   }
@@ -35,7 +35,7 @@ class ReadTimeoutTest {
         .hasCauseInstanceOf(HttpTimeoutException.class);
   }
 
-  /** Pays no heed to what comes before its subscription, like those of the JDK. */
+  /** Ignores signals that arrive before its subscription, as the JDK's subscribers do. */
   private static final class Taker implements BodySubscriber<byte[]> {
 
     private final Runnable before;

@@ -29,7 +29,7 @@ class RotationIT {
 
   /** Attempts are counted at the server, so a call that only succeeded on its second attempt would show. */
   @Test
-  void noCallFailsOrIsRepeatedWhileIdentitiesAndAuthoritiesRotateUnderLoad() throws Exception {
+  void rotationUnderLoadCausesNoFailuresOrRetries() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofSeconds(2));
     try (FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));
         DevSvidSource source = authority.svidSource(PILOT);
@@ -75,9 +75,11 @@ class RotationIT {
     }
   }
 
-  /** All requests of a connection that ends would begin a handshake each: its client begins anew before, with few. */
+  /**
+   * If the server closed the connection, each of its requests would start a handshake, so the client reconnects first.
+   */
   @Test
-  void manyCallersTakeFewConnectionsWhileTheirCertificatesGrowOld() throws Exception {
+  void expiringCertificatesCauseFewReconnects() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofSeconds(12));
     try (FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));
         DevSvidSource source = authority.svidSource(PILOT);
@@ -104,7 +106,7 @@ class RotationIT {
   }
 
   @Test
-  void connectionsThatTheServerEndsForTheirAgeCostNoCall() throws Exception {
+  void maxConnectionAgeCausesNoFailedCalls() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     try (FakeNode node = FakeNode.shortLived(authority, Duration.ofMillis(50), _ -> Reply.ok("{}"));
         DevSvidSource source = authority.svidSource(PILOT);
@@ -120,9 +122,9 @@ class RotationIT {
     }
   }
 
-  /** As when the process has no file descriptor left. */
+  /** Simulates a process that has run out of file descriptors. */
   @Test
-  void connectionsThatCannotBeReplacedGoOn() throws Exception {
+  void existingConnectionsSurviveFailedReplacement() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     AtomicBoolean full = new AtomicBoolean();
     try (FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));
@@ -144,7 +146,7 @@ class RotationIT {
   }
 
   @Test
-  void aClientListensOnceForItsIdentityAndNoMoreWhenItIsClosed() {
+  void clientRegistersOneIdentityListenerUntilClosed() {
     try (DevSvidSource source = DevAuthority.create("spike.ist", Duration.ofHours(1)).svidSource(PILOT)) {
       SpikeClient client = SpikeClient
           .open(ClientSettings.of(List.of("https://127.0.0.1:1"), source, FakeNode.NEXUS::equals));

@@ -91,7 +91,7 @@ class SpikeClientTest {
         .withAttemptTimeout(Duration.ofMillis(500))));
   }
 
-  /** An address where nobody listens, and nobody can as long as the test runs. */
+  /** An address that refuses connections for the duration of the test. */
   private URI closedPort() throws IOException {
     return URI.create("https://127.0.0.1:" + keep(new HeldPorts()).next());
   }
@@ -103,7 +103,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void callSendsWhatTheEndpointDeclares() throws IOException {
+  void callSendsDeclaredRouteAndBody() throws IOException {
     FakeNode node = node(Reply.ok("{\"members\":[{\"name\":\"nexus-4\"}]}"));
     SpikeClient client = client(node.address());
     byte[] chunk = {'a', 'b'};
@@ -122,7 +122,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void everyOperationGoesToItsRouteWithItsBody() throws IOException {
+  void secretOperationsUseTheirRoutesAndBodies() throws IOException {
     FakeNode node = node(Reply.ok("{\"data\":{\"k\":\"v\"},\"keys\":[\"a\"],\"metadata\":{\"currentVersion\":2}}"));
     SpikeClient client = client(node.address());
     client.put("a", SecretValues.of(Map.of("k", "v")));
@@ -141,7 +141,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void theCipherSendsAndGetsBytesAsTheyAreOrJson() throws IOException {
+  void cipherSupportsRawBytesAndJson() throws IOException {
     FakeNode node = node(Reply.ok("a blob"));
     SpikeClient client = client(node.address());
     assertThat(client.encrypt("text".getBytes(UTF_8))).isEqualTo("a blob".getBytes(UTF_8));
@@ -160,7 +160,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void anImportSendsTheVersionWithItsNumberAndTimes() throws IOException {
+  void importSendsVersionNumberAndTimestamps() throws IOException {
     FakeNode node = node(Reply.ok("{\"imported\":true}"));
     SpikeClient client = client(node.address());
     Instant time = Instant.parse("2026-01-02T03:04:05.6Z");
@@ -176,7 +176,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void readsSayAsOfWhenAndHowCurrentWhereThatIsAsked() throws IOException {
+  void readsSendAsOfAndConsistencyHeaders() throws IOException {
     FakeNode node = node(Reply.ok("{\"keys\":[\"a\"]}"));
     SpikeClient client = client(node.address());
     client.list();
@@ -190,7 +190,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @CsvSource({"value_erased, VALUE_ERASED", "position_lost, POSITION_LOST", "melted, GEN_GENERAL_FAILURE"})
-  void whatIsGoneIsSaidWithItsCodeAndAskedOnce(String code, ErrorCode expected) throws IOException {
+  void goneResponseKeepsCodeAndIsNotRetried(String code, ErrorCode expected) throws IOException {
     FakeNode node = node(Reply.error(410, code));
     SpikeException failure = failureOf(() -> client(node.address()).get("a"));
     assertThat(failure.kind()).isEqualTo(Kind.GONE);
@@ -206,7 +206,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void healthOfASealedNodeIsAnAnswerAndNotAFailure() throws IOException {
+  void healthOfSealedNodeDoesNotThrow() throws IOException {
     FakeNode node = node(new Reply(503, "{\"sealed\":true,\"role\":\"follower\"}", Map.of()));
     assertThat(client(node.address()).health(node.address()))
         .satisfies(health -> assertThat(health.sealed()).isTrue())
@@ -214,7 +214,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aRefusedConnectionLeadsToTheNextAddressUnderTheSameRequestId() throws IOException {
+  void refusedConnectionFailsOverWithSameRequestId() throws IOException {
     FakeNode node = node(Reply.ok("{}"));
     SpikeClient client = client(closedPort(), node.address()).with(CallOptions.DEFAULT.withRequestId("mine"));
     client.put("a", null);
@@ -223,7 +223,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @EnumSource(Reason.class)
-  void aNodeThatIsNotReadyLeadsToTheNextUnderTheSameRequestId(Reason reason) throws IOException {
+  void notReadyNodeFailsOverWithSameRequestId(Reason reason) throws IOException {
     FakeNode first = node(Reply.notReady(reason));
     FakeNode second = node(Reply.ok("{}"));
     client(first.address(), second.address()).put("a", null);
@@ -231,16 +231,16 @@ class SpikeClientTest {
   }
 
   @Test
-  void aConnectionThatEndsWithoutAnAnswerLeadsToTheNextUnderTheSameRequestId() throws IOException {
+  void closedConnectionFailsOverWithSameRequestId() throws IOException {
     FakeNode first = node(Reply.hangUp());
     FakeNode second = node(Reply.ok("{}"));
     client(first.address(), second.address()).put("a", null);
     assertThat(first.requestIds()).hasSize(1).isEqualTo(second.requestIds());
   }
 
-  /** Its limits lie far beyond that of the test: whoever waits for one does not get done. */
+  /** The client's timeouts exceed the test's, so waiting for one fails the test. */
   @Test
-  void aCallThatIsRefusedResetOrHungUpOnGoesOnWithoutWaitingForAnyLimit() throws IOException {
+  void connectionErrorsFailOverWithoutWaiting() throws IOException {
     FakeNode hangsUp = node(Reply.hangUp());
     FakeNode serves = node(Reply.ok("{}"));
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
@@ -252,7 +252,7 @@ class SpikeClientTest {
     assertThat(hangsUp.requestIds()).hasSize(1).isEqualTo(serves.requestIds());
   }
 
-  /** An address that answers the first bytes of every connection with its reset. */
+  /** An address that resets every connection after its first bytes. */
   private URI resetting() throws IOException {
     ServerSocket listener = keep(new ServerSocket(0, 8, InetAddress.getLoopbackAddress()));
     Thread.ofVirtual().start(() -> {
@@ -261,7 +261,7 @@ class SpikeClientTest {
           socket.setSoLinger(true, 0);
           assertThat(socket.getInputStream().read()).isNotNegative();
         } catch (IOException _) {
-          // The test is over, or the other side was quicker.
+          // The test has ended, or the client closed first.
         }
       }
     });
@@ -269,7 +269,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aNodeThatDoesNotAnswerInTimeLeadsToTheNextUnderTheSameRequestId() throws IOException {
+  void timeoutFailsOverWithSameRequestId() throws IOException {
     FakeNode first = node(Reply.silence());
     FakeNode second = node(Reply.ok("{}"));
     client(first.address(), second.address()).put("a", null);
@@ -277,7 +277,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void anAnswerThatComesNoFurtherLeadsToTheNextNodeAndEndsWithTheDeadline() throws IOException {
+  void stalledResponseFailsOverUntilDeadline() throws IOException {
     FakeNode first = node(Reply.endless("{"));
     FakeNode second = node(Reply.ok("{}"));
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
@@ -292,7 +292,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aCallThatHadLittleTimeDoesNotTurnOthersAwayFromItsNode() throws IOException {
+  void shortDeadlineDoesNotMarkNodeFailed() throws IOException {
     FakeNode first = keep(FakeNode.start(AUTHORITY,
         seen -> seen.target().endsWith("=list") ? Reply.ok("{}") : Reply.silence()));
     FakeNode second = node(Reply.ok("{}"));
@@ -308,7 +308,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void callersThatAllHaveLittleTimeLeaveADeadNodeToo() throws IOException {
+  void repeatedShortDeadlinesFailOverFromDeadNode() throws IOException {
     FakeNode first = node(Reply.silence());
     FakeNode second = node(Reply.ok("{}"));
     SpikeClient client = client(Duration.ofMillis(200), first.address(), second.address());
@@ -323,7 +323,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void anAnswerThatGoesOnArrivingIsTakenWholeBeyondTheDeadline() throws IOException {
+  void slowResponseCompletesPastDeadline() throws IOException {
     FakeNode node = node(Reply.slow("{" + " ".repeat(25) + "}"));
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
     SpikeClient client = keep(SpikeClient.open(ClientSettings.of(List.of(node.address().toString()), source,
@@ -334,7 +334,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void aConnectionThatFellSilentIsGivenUpForANewOne(int answersBefore) throws IOException {
+  void silentConnectionIsReplaced(int answersBefore) throws IOException {
     Set<Integer> ports = ConcurrentHashMap.newKeySet();
     FakeNode node = keep(FakeNode.start(AUTHORITY, seen -> {
       ports.add(seen.port());
@@ -349,7 +349,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aWriteWhoseAnswerIsNotBelievedAnyMoreMayBeDone() throws IOException {
+  void untrustedResponseLeavesWriteOutcomeUnknown() throws IOException {
     DevSvidSource source = keep(AUTHORITY.svidSource(PILOT));
     FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> {
       source.replaceBundles(Map.of());
@@ -360,12 +360,12 @@ class SpikeClientTest {
     assertThat(failureOf(() -> client.put("a", null)).outcomeUnknown()).isTrue();
   }
 
-  /** Their limits lie far beyond that of the test. */
+  /** The calls' timeouts exceed the test's, so only closing can end them. */
   @Test
-  void closingEndsCallsUnderWayWhicheverIdentityTheyBeganWith() throws Exception {
-    Semaphore asked = new Semaphore(0);
+  void closeAbortsInFlightCallsAcrossRotations() throws Exception {
+    Semaphore received = new Semaphore(0);
     FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> {
-      asked.release();
+      received.release();
       return Reply.silence();
     }));
     DevSvidSource source = keep(AUTHORITY.svidSource(PILOT));
@@ -375,7 +375,7 @@ class SpikeClientTest {
     List<Future<SpikeException>> calls = new ArrayList<>();
     for (int call = 0; call < 2; call++) {
       calls.add(callers.submit(() -> failureOf(() -> client.put("a", null))));
-      asked.acquire();
+      received.acquire();
       source.rotate();
     }
     client.close();
@@ -387,7 +387,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void allAddressesAreTriedInTheirOrderAgainAndAgainUntilOneServes() throws IOException {
+  void addressesAreRetriedInOrderUntilSuccess() throws IOException {
     AtomicInteger calls = new AtomicInteger();
     List<String> order = new java.util.concurrent.CopyOnWriteArrayList<>();
     List<FakeNode> nodes = new ArrayList<>();
@@ -403,7 +403,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void theLeaderIsLearntFromAnswersAndAskedFirst() throws IOException {
+  void leaderHintRoutesLaterCallsToLeader() throws IOException {
     FakeNode leader = node(Reply.ok("{}"));
     FakeNode follower = node(Reply.ok("{}").with(Headers.LEADER, leader.address().toString()));
     SpikeClient client = client(follower.address(), leader.address());
@@ -414,7 +414,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aNotReadyNodeThatNamesTheLeaderSendsTheSameRequestThere() throws IOException {
+  void notReadyResponseWithLeaderHintRetriesOnLeader() throws IOException {
     FakeNode other = node(Reply.ok("{}"));
     FakeNode leader = node(Reply.ok("{}"));
     FakeNode follower = node(Reply.notReady(Reason.LAGGING).with(Headers.LEADER, leader.address().toString()));
@@ -424,7 +424,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aLeaderThatIsGoneIsForgotten() throws IOException {
+  void unreachableLeaderIsForgotten() throws IOException {
     FakeNode leader = node(Reply.ok("{}"));
     FakeNode follower = node(Reply.ok("{}").with(Headers.LEADER, leader.address().toString()));
     SpikeClient client = client(follower.address());
@@ -441,7 +441,7 @@ class SpikeClientTest {
   @CsvSource({"400, api_bad_request, INVALID", "401, access_unauthorized, DENIED", "404, api_not_found, NOT_FOUND",
       "409, entity_exists, CONFLICT", "429, gen_general_failure, QUOTA", "500, api_internal_error, UNAVAILABLE",
       "403, gen_general_failure, UNAVAILABLE"})
-  void aRefusalIsFinalAndNotTriedElsewhere(int status, String code, Kind kind) throws IOException {
+  void errorResponseIsNotRetried(int status, String code, Kind kind) throws IOException {
     FakeNode first = node(Reply.error(status, code));
     FakeNode second = node(Reply.ok("{}"));
     SpikeException failure = failureOf(() -> client(first.address(), second.address()).put("a", null));
@@ -454,14 +454,14 @@ class SpikeClientTest {
   }
 
   @Test
-  void theSentenceOfTheServerIsPartOfTheFailure() throws IOException {
+  void exceptionIncludesServerMessage() throws IOException {
     FakeNode node = node(Reply.error(400, "api_bad_request").with(Headers.MESSAGE, "path must not be empty"));
     SpikeException failure = failureOf(() -> client(node.address()).put("", null));
     assertThat(failure).hasMessage(node.address().getAuthority() + " responded: path must not be empty");
   }
 
   @Test
-  void theDeadlineEndsACallWithTheLastFailureAndItsReason() throws IOException {
+  void deadlineReportsLastFailureAndReason() throws IOException {
     FakeNode node = node(Reply.notReady(Reason.NO_LEADER));
     SpikeException failure = failureOf(() -> client(Duration.ofSeconds(2), node.address()).put("a", null));
     assertThat(failure.kind()).isEqualTo(Kind.NOT_READY);
@@ -470,11 +470,11 @@ class SpikeClientTest {
     assertThat(node.requestIds()).hasSizeGreaterThan(2).containsOnly(failure.requestId());
   }
 
-  /** The deadline may cut the last attempt off, so what ends this call is a refusal. */
+  /** The deadline could interrupt the last attempt, so a denial ends this call instead. */
   @Test
-  void aWriteThatWasRefusedEveryTimeHasAKnownOutcome() throws IOException {
-    AtomicInteger asked = new AtomicInteger();
-    FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> asked.incrementAndGet() < 3
+  void writeRejectedOnEveryAttemptHasKnownOutcome() throws IOException {
+    AtomicInteger attempts = new AtomicInteger();
+    FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> attempts.incrementAndGet() < 3
         ? Reply.notReady(Reason.NO_LEADER)
         : Reply.error(401, "access_unauthorized")));
     SpikeException failure = failureOf(() -> client(node.address()).put("a", null));
@@ -484,7 +484,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aSilentNodeLeavesTheOutcomeOfAWriteUnknown() throws IOException {
+  void silentNodeLeavesWriteOutcomeUnknown() throws IOException {
     FakeNode node = node(Reply.silence());
     SpikeException failure = failureOf(() -> client(Duration.ofMillis(300), node.address()).put("a", null));
     assertThat(failure.kind()).isEqualTo(Kind.UNAVAILABLE);
@@ -493,7 +493,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void nobodyListeningAnywhereIsSaidWithTheAddress() throws IOException {
+  void refusedConnectionErrorNamesAddress() throws IOException {
     URI nobody = closedPort();
     SpikeException failure = failureOf(() -> client(Duration.ofMillis(200), nobody).list());
     assertThat(failure.outcomeUnknown()).isFalse();
@@ -502,7 +502,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
-  void theResponseOfTheLastLiveNodeIsReportedRatherThanARefusedConnection(int place) throws IOException {
+  void liveNodeErrorIsPreferredOverRefusedConnection(int place) throws IOException {
     List<URI> addresses = new ArrayList<>(List.of(closedPort(), closedPort()));
     FakeNode survivor = node(Reply.notReady(Reason.NO_LEADER).with(Headers.MESSAGE, "no leader is known"));
     addresses.add(place, survivor.address());
@@ -512,7 +512,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aTimeoutOfTheLastLiveNodeIsReportedAsLostQuorum() throws IOException {
+  void lastLiveNodeTimeoutIsReportedAsLostQuorum() throws IOException {
     URI survivor = node(Reply.notReady(Reason.TIMEOUT)).address();
     URI[] addresses = {closedPort(), closedPort(), survivor};
     SpikeException failure = failureOf(
@@ -522,7 +522,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aClusterThatWasNeverBootstrappedIsNotWaitedFor() throws IOException {
+  void uninitializedClusterFailsImmediately() throws IOException {
     FakeNode first = node(Reply.notReady(Reason.UNINITIALIZED));
     FakeNode second = node(Reply.notReady(Reason.UNINITIALIZED));
     SpikeException failure = failureOf(() -> client(first.address(), second.address()).list());
@@ -532,7 +532,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void aServerThatIsNoNexusIsRefusedAndAOneShotClientDoesNotWait() throws IOException {
+  void oneShotClientRejectsNonNexusServerImmediately() throws IOException {
     FakeNode impostor = keep(FakeNode.start(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/spike/keeper"),
         _ -> Reply.ok("{}")));
     try (SvidSource source = AUTHORITY.svidSource(PILOT);
@@ -547,22 +547,22 @@ class SpikeClientTest {
   }
 
   @Test
-  void anAnswerThatIsNoneOfSpikesIsSaidSo() throws IOException {
+  void nonSpikeResponseIsReported() throws IOException {
     FakeNode node = node(Reply.ok("<html>"));
     assertThat(failureOf(() -> client(node.address()).list())).hasMessageContaining("not a valid SPIKE response");
   }
 
   @Test
-  void anErrorCodeInAnAnswerWithStatus200IsAFailure() throws IOException {
+  void errorCodeWithStatus200IsFailure() throws IOException {
     FakeNode node = node(Reply.ok("{\"keys\":null,\"err\":\"entity_load_failed\"}"));
     assertThat(failureOf(() -> client(node.address()).list()).kind()).isEqualTo(Kind.UNAVAILABLE);
   }
 
   @Test
-  void theNewestPositionOfAllAnswersIsKept() throws IOException {
-    // By what is put and not by the count: on a busy machine an attempt may be repeated.
-    FakeNode node = keep(FakeNode.start(AUTHORITY, asked -> Reply.ok("{}").with(Headers.POSITION,
-        asked.body().contains("\"first\"") ? "1.42" : "1.7")));
+  void clientKeepsHighestPosition() throws IOException {
+    // Keyed on the path, not the request count, because a busy machine may cause a retry.
+    FakeNode node = keep(FakeNode.start(AUTHORITY, request -> Reply.ok("{}").with(Headers.POSITION,
+        request.body().contains("\"first\"") ? "1.42" : "1.7")));
     SpikeClient client = client(node.address());
     assertThat(client.position()).isNull();
     client.put("first", null);
@@ -571,7 +571,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void twoHundredAndFiftySixThreadsShareAClient() throws Exception {
+  void clientIsSharedBy256Threads() throws Exception {
     FakeNode node = node(Reply.ok("{}"));
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
     SpikeClient client = keep(SpikeClient.open(ClientSettings.of(List.of(node.address().toString()), source,
@@ -594,7 +594,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void a_deadline_beyond_which_a_repeated_write_could_take_effect_twice_is_refused() throws IOException {
+  void deadlineBeyondDeduplicationWindowIsRejected() throws IOException {
     Duration tooLong = CallOptions.MAX_DEADLINE.plusMillis(1);
     String message = "the deadline must be at most 15 minutes: a write retried for longer could be applied twice";
 
@@ -608,7 +608,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void openWarnsIfAnyWorkloadIsAcceptedAsAServer() {
+  void openWarnsIfAnyWorkloadIsAcceptedAsServer() {
     List<String> logged = new ArrayList<>();
     Logger logger = Logger.getLogger(SpikeClient.class.getName());
     logger.setFilter(record -> !logged.add(record.getMessage()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Bodies that are sent and received piece by piece, over several nodes. */
+/** Streamed request and response bodies, with failover between nodes. */
 class StreamedCallTest {
 
   private static final DevAuthority AUTHORITY = DevAuthority.create("spike.ist", Duration.ofHours(1));
@@ -63,7 +63,7 @@ class StreamedCallTest {
   }
 
   @Test
-  void aBodyOfKnownOrUnknownLengthArrivesAndSoDoesTheAnswer() throws IOException {
+  void streamsBodiesOfKnownAndUnknownLength() throws IOException {
     client.encrypt(upload(TEXT.length, true), answer);
     client.decrypt(upload(-1, false), answer);
     client.encrypt(new Upload(InputStream::nullInputStream, 0, true), answer);
@@ -73,7 +73,7 @@ class StreamedCallTest {
   }
 
   @Test
-  void anotherNodeIsAskedWhereAllCanBeSentAgain() throws IOException {
+  void repeatableUploadFailsOver() throws IOException {
     first.script(_ -> Reply.notReady(Reason.SEALED));
     client.encrypt(upload(TEXT.length, true), answer);
     assertThat(answer).hasToString("of the second");
@@ -82,7 +82,7 @@ class StreamedCallTest {
   }
 
   @Test
-  void whatCannotBeSentAgainIsTriedOnce() {
+  void nonRepeatableUploadIsSentOnce() {
     first.script(_ -> Reply.notReady(Reason.SEALED));
     assertThatThrownBy(() -> client.encrypt(upload(-1, false), answer)).isInstanceOf(SpikeException.class);
     assertThat(opened).hasValue(1);
@@ -91,7 +91,7 @@ class StreamedCallTest {
   }
 
   @Test
-  void aNodeThatIsGoneCostsNothingOfWhatCannotBeSentAgain() throws IOException {
+  void nonRepeatableUploadSkipsUnreachableNode() throws IOException {
     first.close();
     client.encrypt(upload(-1, false), answer);
     assertThat(answer).hasToString("of the second");
@@ -99,7 +99,7 @@ class StreamedCallTest {
   }
 
   @Test
-  void aSourceThatBreaksAndATargetThatIsFullAreToldAsWhatTheyAre() {
+  void sourceAndSinkErrorsPropagateUnchanged() {
     Upload broken = new Upload(() -> {
       throw new IOException("the tape is torn");
     }, -1, true);
@@ -117,7 +117,7 @@ class StreamedCallTest {
   }
 
   @Test
-  void aLargeBodyIsNotSentAgainAndAgainToNodesThatHangUp() {
+  void largeUploadRetriesAreBounded() {
     first.script(_ -> Reply.hangUp());
     second.script(_ -> Reply.hangUp());
     assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), answer)).isInstanceOf(SpikeException.class);
@@ -125,7 +125,7 @@ class StreamedCallTest {
   }
 
   @Test
-  void aRefusalIsReadAlthoughTheBodyIsLarge() {
+  void errorResponseIsReadDuringLargeUpload() {
     first.script(_ -> Reply.error(400, "api_bad_request").with("X-Spike-Message", "too large"));
     assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), answer)).isInstanceOf(SpikeException.class)
         .hasMessageContaining("too large");

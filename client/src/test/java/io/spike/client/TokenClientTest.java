@@ -55,7 +55,7 @@ class TokenClientTest {
   }
 
   @Test
-  void theTokenAuthenticatesCallsAndStreamsButGoesOnlyToConfiguredAddresses() throws IOException {
+  void tokenIsSentOnlyToConfiguredAddresses() throws IOException {
     FakeNode leader = node(_ -> OK);
     FakeNode node = node(_ -> OK.with(Headers.LEADER, leader.address().toString()));
     SpikeClient client = client(settings(node).withToken(TokenSource.of("t0k3n")));
@@ -69,7 +69,7 @@ class TokenClientTest {
   }
 
   @Test
-  void aServerThatIsNotNexusGetsNoRequest() throws IOException {
+  void nonNexusServerReceivesNoRequest() throws IOException {
     FakeNode otherId = keep(FakeNode.tokenListener(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/web"), _ -> OK));
     FakeNode otherCa = keep(
         FakeNode.tokenListener(DevAuthority.create("spike.ist", Duration.ofHours(1)), FakeNode.NEXUS, _ -> OK));
@@ -82,7 +82,7 @@ class TokenClientTest {
   }
 
   @Test
-  void aBundleFileIsReadAgainAndSurvivesAPartialWrite() throws Exception {
+  void bundleFileIsReloadedAndSurvivesPartialWrite() throws Exception {
     Path file = Files.writeString(directory.resolve("ca.pem"),
         pem(DevAuthority.create("spike.ist", Duration.ofHours(1))));
     assertThat(TrustBundle.trustDomainOf(file)).contains("spike.ist");
@@ -97,7 +97,7 @@ class TokenClientTest {
   }
 
   @Test
-  void noTextRevealsAToken() throws IOException {
+  void toStringAndErrorsHideToken() throws IOException {
     record Leaky(String token) implements TokenSource {}
     ClientSettings settings = settings(node(_ -> OK)).withToken(new Leaky("t0k3n\n"));
 
@@ -107,7 +107,7 @@ class TokenClientTest {
   }
 
   @Test
-  void anInvalidTokenIsDistinguishedFromADenialAndNeitherIsRetried() throws IOException {
+  void invalidTokenAndDenialDifferAndAreNotRetried() throws IOException {
     FakeNode node = node(_ -> INVALID_TOKEN);
     SpikeClient client = client(settings(node).withToken(TokenSource.of("t0k3n")));
 
@@ -118,7 +118,7 @@ class TokenClientTest {
   }
 
   @Test
-  void aLoginIsRepeatedWithTheNewJwtBeforeTheTokenExpires() throws IOException {
+  void loginRenewsWithNewJwtBeforeExpiry() throws IOException {
     FakeNode node = node(_ -> newToken());
     JwtLogin login = login(settings(node));
     assertThat(login.token()).isEqualTo("token-1");
@@ -135,7 +135,7 @@ class TokenClientTest {
   }
 
   @Test
-  void anOutageFailsCallsOnlyOnceTheTokenHasExpired() throws IOException {
+  void outageFailsCallsOnlyAfterTokenExpires() throws IOException {
     FakeNode node = node(_ -> newToken());
     JwtLogin login = login(settings(node).withDeadline(Duration.ofSeconds(10)));
     assertThat(login.token()).isEqualTo("token-1");
@@ -151,7 +151,7 @@ class TokenClientTest {
   }
 
   @Test
-  void aRevokedTokenIsReplacedOncePerCall() throws IOException {
+  void revokedTokenIsReplacedOncePerCall() throws IOException {
     FakeNode node = node(seen -> seen.target().equals(Routes.LOGIN)
         ? newToken()
         : seen.authorization().equals("Bearer token-2") ? OK : INVALID_TOKEN);
@@ -166,7 +166,7 @@ class TokenClientTest {
   }
 
   @Test
-  void aMissingJwtFileIsNamed() throws IOException {
+  void missingJwtFileErrorNamesPath() throws IOException {
     JwtLogin login = login(settings(node(_ -> newToken())));
     Files.delete(directory.resolve("jwt"));
 

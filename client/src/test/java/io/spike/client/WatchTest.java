@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A watch over answers that end, break off and are refused. */
+/** Watches whose responses end, are truncated or are rejected. */
 @Timeout(30)
 class WatchTest {
 
@@ -64,8 +64,8 @@ class WatchTest {
   }
 
   @Test
-  void itGoesOnBehindTheLastChangeWhereverAnAnswerEnds() {
-    // The second line is cut off, so it comes again, from another node.
+  void resumesAfterLastCompleteChange() {
+    // The second change is truncated, so another node sends it again.
     first.script(seen -> seen.target().endsWith("from=1.3")
         ? Reply.notReady(Reason.SEALED)
         : Reply.ok("{\"position\":\"1.2\"}\n" + written(3) + written(4).substring(0, 20)));
@@ -80,7 +80,7 @@ class WatchTest {
   }
 
   @Test
-  void itGoesOnAtAnotherNodeWhereOneFallsSilent() {
+  void failsOverWhenNodeGoesSilent() {
     first.script(_ -> Reply.endless(written(3)));
     second.script(seen -> seen.target().endsWith("from=1.3") ? Reply.ok(written(4)) : Reply.silence());
     try (Attempts attempts = new Attempts(settings(), CallObserver.NONE);
@@ -91,7 +91,7 @@ class WatchTest {
   }
 
   @Test
-  void resumesWithTheTimeUpToWhichExpiriesWereReported() {
+  void resumesFromLastReportedExpiryTime() {
     String expired = "{\"position\":\"1.3\",\"kind\":\"SecretExpired\",\"path\":\"a\",\"versions\":[3]}\n";
     String mark = "{\"position\":\"1.3\",\"time\":\"2026-01-02T03:04:05Z\"}\n";
     for (FakeNode node : List.of(first, second)) {
@@ -107,7 +107,7 @@ class WatchTest {
   }
 
   @Test
-  void aRefusalIsThrownAndNotTriedAgain() {
+  void errorResponseIsThrownWithoutRetry() {
     first.script(_ -> Reply.error(410, "position_lost"));
     try (Watch watch = client.changes().watch("", new Position(1, 9))) {
       assertThatThrownBy(watch::next).isInstanceOfSatisfying(SpikeException.class,
@@ -118,7 +118,7 @@ class WatchTest {
   }
 
   @Test
-  void aRevocationIsThrownBehindWhatCameBeforeIt() {
+  void revocationIsThrownAfterEarlierChanges() {
     first.script(_ -> Reply.ok(written(7) + "{\"position\":\"1.9\",\"err\":\"access_unauthorized\"}\n"));
     try (Watch watch = client.changes().watch("a")) {
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(7L);
@@ -136,7 +136,7 @@ class WatchTest {
   }
 
   @Test
-  void aFaultOfWhoChoosesThePeersIsThrown() {
+  void peerPredicateExceptionIsPropagated() {
     AtomicBoolean broken = new AtomicBoolean();
     first.script(_ -> {
       broken.set(true);
@@ -154,7 +154,7 @@ class WatchTest {
   }
 
   @Test
-  void itEndsWithItselfOrItsClient() {
+  void endsWhenWatchOrClientCloses() {
     first.script(_ -> Reply.ok(written(1)));
     Watch watch = client.changes().watch("");
     try (Stream<Change> changes = watch.stream()) {
@@ -166,6 +166,6 @@ class WatchTest {
     while (other.next() != null) {
       assertThat(other.position()).isNotNull();
     }
-    assertThat(other.next()).as("once more").isNull();
+    assertThat(other.next()).as("a repeated call").isNull();
   }
 }

@@ -10,7 +10,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.Backoff;
 
-/** Which package may know which library: commands that start fast load none of these. */
+/** Confines heavy libraries to their packages, so that short-lived commands do not load them. */
 @AnalyzeClasses(packages = "io.spike.identity", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 

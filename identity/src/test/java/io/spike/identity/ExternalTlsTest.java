@@ -31,7 +31,7 @@ class ExternalTlsTest {
   }
 
   @Test
-  void theSystemBundleIsTrustedUnlessACaFileIsGiven() throws Exception {
+  void caFileOverridesSystemBundle() throws Exception {
     X509Certificate system = DevAuthority.create("system", Duration.ofHours(1)).x509Bundle().getFirst();
     X509Certificate own = DevAuthority.create("own", Duration.ofHours(1)).x509Bundle().getFirst();
     Map<String, String> environment = Map.of("SSL_CERT_FILE", pem("CERTIFICATE", system.getEncoded()).toString());
@@ -43,7 +43,7 @@ class ExternalTlsTest {
   }
 
   @Test
-  void aCaFileThatIsMissingOrEmptyIsNamed() throws IOException {
+  void missingOrEmptyCaFileErrorNamesPath() throws IOException {
     Path file = directory.resolve("ca");
     assertThatThrownBy(() -> ExternalTls.trustManagers(file, Map.of()))
         .hasMessage("'" + file + "' cannot be read: no such file");
@@ -54,7 +54,7 @@ class ExternalTlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"RSA", "EC"})
-  void keysAreReadInBothFormatsAndMustMatchTheCertificate(String algorithm) throws Exception {
+  void keyLoadsInBothFormatsAndMustMatchCertificate(String algorithm) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     generator.initialize(algorithm.equals("RSA") ? 2048 : 256);
     KeyPair pair = generator.generateKeyPair();

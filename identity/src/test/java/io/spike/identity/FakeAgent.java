@@ -10,14 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Listens where an agent should, and says the same bytes to everyone, or nothing; keeps connections open. */
+/** A fake Workload API socket that sends the same bytes to every caller and keeps connections open. */
 public final class FakeAgent implements AutoCloseable {
 
   private final Path socket;
   private final ServerSocketChannel server;
   private final AtomicInteger callers = new AtomicInteger();
 
-  /** Says {@code words} to every caller, {@code repeats} times over. */
+  /** Sends {@code response} to every caller {@code repeats} times. */
   public FakeAgent(Path socket, byte[] words, int repeats) throws IOException {
     this.socket = socket;
     this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -33,7 +33,7 @@ public final class FakeAgent implements AutoCloseable {
         Thread.ofVirtual().start(() -> talk(caller, words, repeats));
       }
     } catch (IOException _) {
-      return; // closed: nothing more to serve
+      return; // The server was closed.
     }
   }
 
@@ -47,11 +47,11 @@ public final class FakeAgent implements AutoCloseable {
         ignored.flip();
       }
     } catch (IOException _) {
-      return; // the caller has gone, as it may
+      return; // The caller disconnected.
     }
   }
 
-  /** How many have come. */
+  /** The number of accepted connections. */
   public int callers() {
     return callers.get();
   }

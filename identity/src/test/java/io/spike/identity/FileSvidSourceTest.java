@@ -57,7 +57,7 @@ class FileSvidSourceTest {
 
   @ParameterizedTest
   @CsvSource({"EC,PRIVATE KEY", "EC,EC PRIVATE KEY", "RSA,PRIVATE KEY", "RSA,RSA PRIVATE KEY", "Ed25519,PRIVATE KEY"})
-  void everyKeyFormatCompletesAHandshake(String algorithm, String label) throws Exception {
+  void everyKeyFormatCompletesHandshake(String algorithm, String label) throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
     if (algorithm.equals("RSA")) {
       generator.initialize(2048);
@@ -74,7 +74,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void readableKeyAndWritableBundleAreReportedUnlessTheirDirectoryIsPrivate() throws Exception {
+  void loosePermissionsWarnUnlessDirectoryIsPrivate() throws Exception {
     SvidConfig config = SvidConfig.from(variables(files));
     Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("rw-r--r--"));
     Files.setPosixFilePermissions(files.bundle(), PosixFilePermissions.fromString("rw-rw-rw-"));
@@ -92,7 +92,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void followsTheSymbolicLinkSwapOfAMountedSecret() throws Exception {
+  void followsSymlinkSwapOfMountedSecret() throws Exception {
     Path mount = Files.createDirectory(directory.resolve("mount"));
     Files.createSymbolicLink(mount.resolve("..data"), directory);
     for (String name : List.of("tls.crt", "tls.key", "ca.crt")) {
@@ -112,7 +112,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void aFileCutOffAnywhereKeepsThePreviousIdentity() throws Exception {
+  void truncatedFileKeepsPreviousIdentity() throws Exception {
     Shape intermediate = new Shape().authority().subject("CN=intermediate").keyUsage(KeyUsage.keyCertSign);
     Shape leaf = Shape.of(ID);
     Files.writeString(files.key(), pem("PRIVATE KEY", leaf.keys.getPrivate().getEncoded()));
@@ -138,7 +138,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void anInconsistentRotationIsLoggedOnceAndRecovers() throws Exception {
+  void inconsistentRotationIsLoggedOnceAndRecovers() throws Exception {
     FileSvidSource source = unpolled();
     List<Identity> changes = new ArrayList<>();
     source.onChange(changes::add);
@@ -171,7 +171,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void aNewCaIsTrustedAtOnceAndARemovedOneOnlyUntilTheDelayEnds() throws Exception {
+  void removedCaStaysTrustedUntilDelayEnds() throws Exception {
     FileSvidSource source = unpolled();
     SvidSource oldPeer = new FixedSource(new Identity(1, source.current().id(), source.current().chain(),
         source.current().key(), Map.of(DOMAIN, List.of(ca.authority, nextCa.authority))));
@@ -192,7 +192,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void aFederatedBundleIsTrustedOnlyForItsOwnTrustDomain() throws Exception {
+  void federatedBundleCoversOnlyItsTrustDomain() throws Exception {
     TestCertificates partner = new TestCertificates("partner.org");
     Path bundle = Files.writeString(directory.resolve("partner.pem"), pem(partner.authority));
     Map<String, String> environment = new HashMap<>(variables(files));
@@ -208,7 +208,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void startupErrorsNameTheFileAndTheNextStep() throws Exception {
+  void startupErrorsNameFileAndNextStep() throws Exception {
     assertThatThrownBy(() -> FileSvidSource.open(files, Duration.ofHours(1), _ -> false))
         .hasMessageContaining("tls.crt' is for " + ID).hasMessageContaining("use a certificate for this role");
     issue(files, ca, Shape.of(ID).valid(Instant.EPOCH, Instant.EPOCH.plusSeconds(1)));
@@ -222,7 +222,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void filesTakePrecedenceOverTheSocketAndMustBeSetTogether() {
+  void filesOverrideSocketAndMustBeSetTogether() {
     Map<String, String> environment = new HashMap<>(Map.of(SvidConfig.KEY_FILE, " "));
     assertThat(SvidConfig.isSet(environment)).isFalse();
     environment.put(WorkloadApi.ENDPOINT_VARIABLE, "unix:///agent.sock");

@@ -2,12 +2,12 @@ package io.spike.identity;
 
 import java.util.function.Consumer;
 
-/** Always the same identity. */
+/** A source whose identity never changes. */
 record FixedSource(Identity current) implements SvidSource {
 
   @Override
   public void onChange(Consumer<Identity> listener) {
-    // It never changes.
+    // The identity never changes.
   }
 
   @Override

@@ -7,7 +7,7 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
-/** TLS between two engines in memory: no sockets, no threads, the JDK's whole handshake. */
+/** Runs a full JDK TLS handshake between two in-memory engines, without sockets or threads. */
 final class Handshake {
 
   private static final int ROUNDS = 50;

@@ -23,12 +23,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whom a handshake lets in, and for which reason not; each case in a real TLS handshake, in both directions. */
+/** Checks which peers a real TLS handshake accepts, in both directions, and the reason for each rejection. */
 class PeerVerificationTest {
 
   private static final TestCertificates OURS = new TestCertificates("spike.ist");
   private static final TestCertificates FOREIGN = new TestCertificates("foreign.org");
-  /** The same name, another key: an authority that has left the bundle. */
+  /** A CA with the same name and a different key, which is no longer in the bundle. */
   private static final TestCertificates FORMER = new TestCertificates("spike.ist");
   private static final String ID = "spiffe://spike.ist/peer";
   private static final SvidSource GOOD = new FixedSource(OURS.identity(Shape.of(ID), "spike.ist"));
@@ -40,19 +40,19 @@ class PeerVerificationTest {
             .keyUsage(KeyUsage.keyCertSign | KeyUsage.digitalSignature), "a CA certificate"),
         arguments("two URI names", OURS, Shape.of(ID).names(uri(ID), uri("spiffe://spike.ist/second")),
             "more than one URI SAN"),
-        arguments("a foreign URI besides", OURS, Shape.of(ID).names(uri("https://a/"), uri(ID)),
+        arguments("an additional non-SPIFFE URI", OURS, Shape.of(ID).names(uri("https://a/"), uri(ID)),
             "more than one URI SAN"),
         arguments("an otherName only", OURS, Shape.of(ID).names(otherName()), "no URI SAN"),
         arguments("no name at all", OURS, Shape.of(ID).names(), "no URI SAN"),
         arguments("a DNS name only", OURS, Shape.of(ID).names(new GeneralName(GeneralName.dNSName, "localhost")),
             "no URI SAN"),
         arguments("an empty path", OURS, Shape.of("spiffe://spike.ist"), "has no path"),
-        arguments("a path of nothing", OURS, Shape.of("spiffe://spike.ist/"), "empty or malformed"),
+        arguments("a path of only a slash", OURS, Shape.of("spiffe://spike.ist/"), "empty or malformed"),
         arguments("another scheme", OURS, Shape.of("https://spike.ist/peer"), "does not begin with spiffe://"),
         arguments("capitals in the trust domain", OURS, Shape.of("spiffe://Spike.ist/peer"), "trust domain"),
         arguments("an unknown trust domain", FOREIGN, Shape.of("spiffe://foreign.org/peer"),
             "no trust bundle for trust domain foreign.org"),
-        arguments("a stranger's signature on our trust domain", FOREIGN, Shape.of(ID), "failed verification"),
+        arguments("a foreign signature on our trust domain", FOREIGN, Shape.of(ID), "failed verification"),
         arguments("our signature on a foreign trust domain", OURS, Shape.of("spiffe://foreign.org/peer"),
             "no trust bundle for trust domain foreign.org"),
         arguments("an authority that left the bundle", FORMER, Shape.of(ID), "failed verification"),
@@ -73,7 +73,7 @@ class PeerVerificationTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("refused")
-  void aBadClientIsRefusedAtTheHandshake(String what, TestCertificates issuer, Shape shape, String reason) {
+  void handshakeRejectsInvalidClient(String what, TestCertificates issuer, Shape shape, String reason) {
     SvidSource bad = new FixedSource(withOurBundle(issuer.identity(shape, "spike.ist")));
     assertThatThrownBy(() -> Handshake.between(bad, _ -> true, GOOD, _ -> true))
         .isInstanceOf(SSLException.class).hasMessageContaining(reason);
@@ -81,7 +81,7 @@ class PeerVerificationTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("refused")
-  void aBadServerIsRefusedAtTheHandshake(String what, TestCertificates issuer, Shape shape, String reason) {
+  void handshakeRejectsInvalidServer(String what, TestCertificates issuer, Shape shape, String reason) {
     SvidSource bad = new FixedSource(withOurBundle(issuer.identity(shape, "spike.ist")));
     assertThatThrownBy(() -> Handshake.between(GOOD, _ -> true, bad, _ -> true))
         .isInstanceOf(SSLException.class).hasMessageContaining(reason);
@@ -93,7 +93,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void theUsageOfTheDirectionIsNeededAndNoOther() throws Exception {
+  void extendedKeyUsageMustMatchDirection() throws Exception {
     SvidSource clientOnly = source(Shape.of(ID).purposes(KeyPurposeId.id_kp_clientAuth));
     SvidSource serverOnly = source(Shape.of(ID).purposes(KeyPurposeId.id_kp_serverAuth));
     SvidSource unrestricted = source(Shape.of(ID).purposes());
@@ -110,7 +110,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void anotherIdThanTheExpectedIsRefusedOnEitherSide() {
+  void unexpectedIdIsRejectedOnEitherSide() {
     assertThatThrownBy(() -> Handshake.between(GOOD, _ -> false, GOOD, _ -> true))
         .hasMessageContaining(ID + " is not an expected peer identity");
     assertThatThrownBy(() -> Handshake.between(GOOD, _ -> true, GOOD, _ -> false))
@@ -118,7 +118,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void namesOfOtherTypesBesideTheIdDoNotMatter() throws Exception {
+  void otherSanTypesAreIgnored() throws Exception {
     SvidSource source = source(
         Shape.of(ID).names(new GeneralName(GeneralName.dNSName, "nexus.local"), otherName(), uri(ID)));
     Handshake.Sessions sessions = Handshake.between(source, _ -> true, GOOD, _ -> true);
@@ -126,7 +126,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void aFederatedPeerIsJudgedByItsOwnBundle() throws Exception {
+  void federatedPeerIsVerifiedAgainstItsOwnBundle() throws Exception {
     Identity ours = new Identity(1, SpiffeId.parse(ID), GOOD.current().chain(), GOOD.current().key(),
         Map.of("spike.ist", List.of(OURS.authority), "foreign.org", List.of(FOREIGN.authority)));
     Shape shape = Shape.of("spiffe://foreign.org/peer");
@@ -139,7 +139,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void aChainThroughAnIntermediateAuthorityVerifiesWithOrWithoutTheRoot() throws Exception {
+  void intermediateChainVerifiesWithOrWithoutRoot() throws Exception {
     Shape intermediate = new Shape().names(uri("spiffe://spike.ist")).authority().subject("CN=between")
         .keyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign);
     X509Certificate between = OURS.sign(intermediate);
@@ -153,7 +153,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void anAuthoritysOwnEndIsRespected() {
+  void expiredCaIsRejected() {
     TestCertificates ended = new TestCertificates("spike.ist");
     Instant now = Instant.now();
     X509Certificate expired = new Shape().authority().names(uri("spiffe://spike.ist")).keyUsage(KeyUsage.keyCertSign)
@@ -166,7 +166,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void aSessionIsRefusedOnceItsTrustDomainOrAuthorityIsGone() throws Exception {
+  void clientSessionIsRejectedAfterCaRemoval() throws Exception {
     Handshake.Sessions sessions = Handshake.between(GOOD, _ -> true, GOOD, _ -> true);
     Changing source = new Changing(GOOD.current());
     PeerVerifier verifier = new PeerVerifier(source);
@@ -185,7 +185,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void aServerIsRefusedOnceItsTrustDomainOrAuthorityIsGone() throws Exception {
+  void serverSessionIsRejectedAfterCaRemoval() throws Exception {
     Handshake.Sessions sessions = Handshake.between(GOOD, _ -> true, GOOD, _ -> true);
     Changing source = new Changing(GOOD.current());
     PeerVerifier verifier = new PeerVerifier(source);
@@ -204,7 +204,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void aSessionIsRefusedOnceItsCertificateHasExpired() throws Exception {
+  void sessionIsRejectedAfterCertificateExpires() throws Exception {
     Instant end = Instant.now().plusSeconds(2);
     SvidSource brief = source(Shape.of(ID).valid(Instant.now().minusSeconds(10), end));
     Handshake.Sessions sessions = Handshake.between(brief, _ -> true, GOOD, _ -> true);
@@ -214,7 +214,7 @@ class PeerVerificationTest {
         .hasMessage("the certificate of " + ID + ", or one in its chain, has expired"));
   }
 
-  /** An identity whose bundles a test changes. */
+  /** A source whose bundles the test can replace. */
   private static final class Changing implements SvidSource {
     private Identity current;
 
@@ -233,7 +233,7 @@ class PeerVerificationTest {
 
     @Override
     public void onChange(Consumer<Identity> listener) {
-      // Asked anew on every call.
+      // The verifier calls current() every time.
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which ID has which role, under which spelling of the trust roots. */
+/** Mapping of SPIFFE IDs to roles, for each way to write the trust roots. */
 class RolesTest {
 
   private static final Roles DEFAULTS = Roles.from(Map.of());
@@ -35,7 +35,7 @@ class RolesTest {
       "spiffe://spike.ist/spike/pilot/role/restore, RESTORE",
       "spiffe://spike.ist/spike/pilot/role/auditor, AUDITOR",
       "spiffe://spike.ist/spike/workload/role/lite, LITE"})
-  void eachBuiltInIdHasItsRoleAndNoOther(String id, Role role) {
+  void eachBuiltInIdHasExactlyOneRole(String id, Role role) {
     for (Role other : Role.values()) {
       assertThat(DEFAULTS.has(SpiffeId.parse(id), other)).as(id + " as " + other).isEqualTo(other == role);
     }
@@ -45,7 +45,7 @@ class RolesTest {
   @ValueSource(strings = {"spiffe://spike.ist/spike/nexus2", "spiffe://spike.ist/spike/Nexus",
       "spiffe://spike.ist/x/spike/nexus", "spiffe://other.org/spike/nexus", "spiffe://spike.ist/spike",
       "spiffe://spike.ist/spike/pilot/role/superuser2", "spiffe://spike.ist/spike/pilot/role"})
-  void aLookAlikeHasNoRole(String id) {
+  void lookAlikeIdHasNoRole(String id) {
     for (Role role : Role.values()) {
       assertThat(DEFAULTS.has(SpiffeId.parse(id), role)).isFalse();
     }
@@ -54,12 +54,12 @@ class RolesTest {
   @ParameterizedTest
   @CsvSource({"/spike/pilot/scope/tenants/acme/pod-1, acme/pod-1", "/spike/pilot/scope/tenants, ''",
       "/spike/pilot/scope/tenants2/acme,", "/spike/pilot/role/superuser,"})
-  void whatIsConfinedLiesBelowTheScopesByWholeSegments(String path, @Nullable String below) {
+  void scopeMatchesWholePathSegments(String path, @Nullable String below) {
     assertThat(DEFAULTS.belowScopes(SpiffeId.parse("spiffe://spike.ist" + path))).isEqualTo(Optional.ofNullable(below));
   }
 
   @Test
-  void anIdHasTheRolesOfAllTrustRootsThatItLiesUnder() {
+  void idHasRolesOfAllMatchingTrustRoots() {
     Roles roles = Roles.from(Map.of("SPIKE_TRUST_ROOT_KEEPER", "spike.ist/spike/nexus"));
     assertThat(roles.of(SpiffeId.parse("spiffe://spike.ist/spike/nexus/spike/keeper"))).containsExactly(Role.NEXUS,
         Role.KEEPER);
@@ -67,7 +67,7 @@ class RolesTest {
   }
 
   @Test
-  void eachRoleHasItsQuestion() {
+  void rolePredicatesAcceptTheirIds() {
     assertThat(DEFAULTS.isNexus(DEFAULTS.ids(Role.NEXUS).getFirst())).isTrue();
     assertThat(DEFAULTS.isKeeper(DEFAULTS.ids(Role.KEEPER).getFirst())).isTrue();
     assertThat(DEFAULTS.isBootstrap(DEFAULTS.ids(Role.BOOTSTRAP).getFirst())).isTrue();
@@ -81,14 +81,14 @@ class RolesTest {
   @ValueSource(strings = {"example.org/tenant/pepsi", "tenant/pepsi", "/tenant/pepsi",
       "spiffe://example.org/tenant/pepsi",
       " tenant/pepsi ", "tenant//pepsi/", "example.org//tenant/pepsi/", "other.org,tenant/pepsi"})
-  void everySpellingOfATenantsRootMeansTheSameId(String spelling) {
+  void equivalentTenantRootsMatchSameId(String spelling) {
     assertThat(isNexus(spelling, "spiffe://example.org/tenant/pepsi/spike/nexus")).isTrue();
     assertThat(isNexus(spelling, "spiffe://tenant/pepsi/spike/nexus")).isFalse();
     assertThat(isNexus(spelling, "spiffe://example.org/spike/nexus")).isFalse();
   }
 
   @Test
-  void aTrustDomainWithoutDotsIsKnownByBeingAloneOrHomeOrSpelledOut() {
+  void dotlessTrustDomainIsRecognizedWhenUnambiguous() {
     assertThat(isNexus("localhost", "spiffe://localhost/spike/nexus")).isTrue();
     assertThat(isNexus("spiffe://localhost/a", "spiffe://localhost/a/spike/nexus")).isTrue();
     Roles atHome = Roles.from(Map.of("SPIKE_TRUST_ROOT", "localhost", "SPIKE_TRUST_ROOT_NEXUS", "localhost/a"));
@@ -96,14 +96,14 @@ class RolesTest {
   }
 
   @Test
-  void anyRootOfAListCounts() {
+  void anyListedRootMatches() {
     assertThat(isNexus("a.org, b.org", "spiffe://a.org/spike/nexus")).isTrue();
     assertThat(isNexus("a.org, b.org", "spiffe://b.org/spike/nexus")).isTrue();
     assertThat(isNexus("a.org, b.org", "spiffe://c.org/spike/nexus")).isFalse();
   }
 
   @Test
-  void rolesDoNotInheritTheGeneralTrustRoot() {
+  void rolesDoNotInheritGeneralTrustRoot() {
     Roles roles = Roles.from(Map.of("SPIKE_TRUST_ROOT", "example.org"));
     assertThat(roles.trustDomain()).isEqualTo("example.org");
     assertThat(roles.ids(Role.NEXUS)).isEqualTo(List.of(SpiffeId.parse("spiffe://spike.ist/spike/nexus")));
@@ -111,7 +111,7 @@ class RolesTest {
 
   @ParameterizedTest
   @EnumSource(Role.class)
-  void anEmptyElementIsRefusedByTheNameOfItsVariable(Role role) {
+  void emptyListElementErrorNamesVariable(Role role) {
     for (String value : List.of("a.org,,b.org", "a.org,", ",a.org", "a.org, ")) {
       assertThatThrownBy(() -> Roles.from(Map.of(role.variable(), value)))
           .isInstanceOf(IllegalArgumentException.class)
@@ -121,7 +121,7 @@ class RolesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"EXAMPLE.org", "example.org/a b", "exa mple.org", "example.org/..", "/", "spiffe://"})
-  void aMalformedRootIsRefusedByTheNameOfItsVariable(String root) {
+  void malformedRootErrorNamesVariable(String root) {
     assertThatThrownBy(() -> Roles.from(Map.of("SPIKE_TRUST_ROOT_KEEPER", root)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("SPIKE_TRUST_ROOT_KEEPER contains '" + root + "'");

@@ -12,7 +12,7 @@ class SpiffeIdTest {
   @ParameterizedTest
   @ValueSource(strings = {"spiffe://a/b", "spiffe://a.b-c_d/e.f-g_h/I9", "spiffe://a/...", "spiffe://a/.b",
       "spiffe://1/a"})
-  void aValidIdSurvivesParsing(String uri) {
+  void validIdRoundTrips(String uri) {
     assertThat(SpiffeId.parse(uri)).hasToString(uri);
   }
 
@@ -20,7 +20,7 @@ class SpiffeIdTest {
   @ValueSource(strings = {"", "spiffe://", "spiffe://a", "spiffe://a/", "spiffe:///b", "spiffe://A/b", "spiffe://a/b/",
       "spiffe://a//b", "spiffe://a/.", "spiffe://a/../b", "spiffe://a/b?c", "spiffe://a/b#c", "spiffe://a/%41",
       "spiffe://a:1/b", "spiffe://u@a/b", "SPIFFE://a/b", "https://a/b", "spiffe://a/ü", "spiffe://ä/b"})
-  void anInvalidIdIsRefused(String uri) {
+  void invalidIdIsRejected(String uri) {
     assertThatThrownBy(() -> SpiffeId.parse(uri)).isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -34,7 +34,7 @@ class SpiffeIdTest {
   }
 
   @Test
-  void belowMeansByWholeSegments() {
+  void isAtOrBelowMatchesWholeSegments() {
     SpiffeId base = SpiffeId.parse("spiffe://a/b/c");
     assertThat(SpiffeId.parse("spiffe://a/b/c").isAtOrBelow(base)).isTrue();
     assertThat(SpiffeId.parse("spiffe://a/b/c/d").isAtOrBelow(base)).isTrue();

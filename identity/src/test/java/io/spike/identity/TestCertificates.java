@@ -26,7 +26,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Certificates of every shape, the ones the development authority would never sign above all. */
+/** Builds arbitrary certificates, including invalid ones that the development CA would not sign. */
 final class TestCertificates {
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -70,7 +70,7 @@ final class TestCertificates {
     return shape.sign(authorityName, authorityKeys);
   }
 
-  /** What a certificate is to look like; a proper SVID unless told otherwise. */
+  /** The properties of a certificate. The defaults describe a valid SVID. */
   static final class Shape {
     KeyPair keys = newKeys();
     private X500Principal subject = new X500Principal("O=test");

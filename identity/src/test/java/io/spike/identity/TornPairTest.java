@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** JSSE asks for alias, key and chain one by one: a rotation in between must not pair what does not belong together. */
+/** JSSE fetches the alias, key and chain separately. A rotation in between must not produce a mismatched pair. */
 class TornPairTest {
 
   private static final SpiffeId ID = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
   private static final int HANDSHAKES = 40;
 
   @Test
-  void handshakesSucceedWhileBothSidesRotateInATightLoop() throws Exception {
+  void handshakesSucceedDuringContinuousRotation() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofMinutes(10));
     AtomicBoolean stop = new AtomicBoolean();
     try (DevSvidSource client = authority.svidSource(ID); DevSvidSource server = authority.svidSource(ID)) {
@@ -39,7 +39,7 @@ class TornPairTest {
   }
 
   @Test
-  void anAliasStaysAnswerableWhileNewerOnesAreHandedOut() {
+  void oldAliasResolvesAfterRotation() {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofMinutes(10));
     try (DevSvidSource source = authority.svidSource(ID)) {
       SvidKeyManager keys = new SvidKeyManager(source);

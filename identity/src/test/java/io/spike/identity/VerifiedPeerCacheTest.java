@@ -16,7 +16,7 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.junit.jupiter.api.Test;
 
-/** What a leaf that was verified once may skip, and what it may not. */
+/** Which checks are skipped for a cached leaf certificate, and which are repeated. */
 class VerifiedPeerCacheTest {
 
   private static final TestCertificates OURS = new TestCertificates("spike.ist");
@@ -26,9 +26,9 @@ class VerifiedPeerCacheTest {
 
   private final VerifiedPeerCache peers = new VerifiedPeerCache();
 
-  /** Without what is above it a leaf does not verify: that it does shows that its chain was not looked at again. */
+  /** The leaf cannot be verified without its intermediate, so success proves a cache hit. */
   @Test
-  void aLeafThatIsBelievedIsNotVerifiedAgain() throws Exception {
+  void cachedLeafIsNotVerifiedAgain() throws Exception {
     Shape intermediate = intermediate();
     X509Certificate between = OURS.sign(intermediate);
     X509Certificate leaf = Shape.of(ID).sign(between.getSubjectX500Principal(), intermediate.keys);
@@ -38,7 +38,7 @@ class VerifiedPeerCacheTest {
   }
 
   @Test
-  void aLeafThatIsBelievedInOneDirectionIsNotInTheOther() throws Exception {
+  void cacheIsPerDirection() throws Exception {
     X509Certificate leaf = OURS.sign(Shape.of(ID).purposes(KeyPurposeId.id_kp_clientAuth));
     assertThat(verify(OWN, leaf).id()).isEqualTo(SpiffeId.parse(ID));
     assertThatThrownBy(() -> peers.verify(OWN, new X509Certificate[]{leaf}, Direction.PEER_IS_SERVER))
@@ -46,7 +46,7 @@ class VerifiedPeerCacheTest {
   }
 
   @Test
-  void aLeafIsBelievedNoLongerThanItsAuthorityIsInTheBundle() throws Exception {
+  void cachedLeafIsRejectedAfterCaRemoval() throws Exception {
     X509Certificate leaf = OURS.sign(Shape.of(ID));
     assertThat(verify(OWN, leaf).id()).isEqualTo(SpiffeId.parse(ID));
     Identity without = new Identity(2, OWN.id(), OWN.chain(), OWN.key(),
@@ -58,7 +58,7 @@ class VerifiedPeerCacheTest {
   }
 
   @Test
-  void aLeafIsBelievedNoLongerThanItOrWhatIsAboveItLasts() throws Exception {
+  void cachedLeafExpiresWithItsChain() throws Exception {
     Instant end = Instant.now().plusSeconds(2);
     Shape intermediate = intermediate().valid(Instant.now().minusSeconds(10), end);
     X509Certificate between = OURS.sign(intermediate);

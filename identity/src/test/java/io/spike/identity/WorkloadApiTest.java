@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The one-shot client against the development server: one real protocol, both ends of it. */
+/** Tests the one-shot client against the development server. */
 class WorkloadApiTest {
 
   private static final SpiffeId PILOT = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
@@ -48,7 +48,7 @@ class WorkloadApiTest {
   }
 
   @Test
-  void aCallerGetsItsIdentityKeyAndBundle() throws Exception {
+  void fetchReturnsIdentityKeyAndBundle() throws Exception {
     DevSocket socket = listen(Registrations.everyone(PILOT));
     Identity identity = WorkloadApi.fetch(socket.endpoint(), TIMEOUT, id -> true);
     assertThat(identity.id()).isEqualTo(PILOT);
@@ -59,13 +59,13 @@ class WorkloadApiTest {
   }
 
   @Test
-  void amongSeveralIdentitiesTheWantedOneIsTaken() throws Exception {
+  void fetchSelectsMatchingIdentity() throws Exception {
     DevSocket socket = listen(Registrations.everyone(PILOT, NEXUS));
     assertThat(WorkloadApi.fetch(socket.endpoint(), TIMEOUT, NEXUS::equals).id()).isEqualTo(NEXUS);
   }
 
   @Test
-  void whenNoneIsTheWantedOneAllAreNamed() throws Exception {
+  void noMatchErrorListsIssuedIdentities() throws Exception {
     DevSocket socket = listen(Registrations.everyone(PILOT, NEXUS));
     assertThatThrownBy(() -> WorkloadApi.fetch(socket.endpoint(), TIMEOUT, id -> false))
         .isInstanceOf(IdentityUnavailableException.class)
@@ -74,7 +74,7 @@ class WorkloadApiTest {
   }
 
   @Test
-  void permissionDeniedIsRetriedUntilTheIdentityIsGranted() throws Exception {
+  void permissionDeniedIsRetriedUntilGranted() throws Exception {
     Registrations registrations = Registrations.everyone();
     DevSocket socket = listen(registrations);
     try (ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor()) {
@@ -84,7 +84,7 @@ class WorkloadApiTest {
   }
 
   @Test
-  void permissionDeniedForTooLongIsSaid() throws Exception {
+  void persistentPermissionDeniedIsReported() throws Exception {
     DevSocket socket = listen(Registrations.everyone());
     assertThatThrownBy(() -> WorkloadApi.fetch(socket.endpoint(), SHORT, id -> true))
         .hasMessage("the Workload API at " + directory.resolve("api.sock")
@@ -92,14 +92,14 @@ class WorkloadApiTest {
   }
 
   @Test
-  void aMissingSocketIsNamedAtOnce() {
+  void missingSocketFailsImmediately() {
     Path missing = directory.resolve("none.sock");
     assertThatThrownBy(() -> WorkloadApi.fetch("unix://" + missing, TIMEOUT, id -> true))
         .hasMessage("there is no Workload API socket at " + missing);
   }
 
   @Test
-  void anAddressOfAnotherFormIsRefused() {
+  void malformedAddressIsRejected() {
     for (String address : new String[]{"tcp://127.0.0.1:8081", "/tmp/api.sock", "unix://relative", "", "unix:"}) {
       assertThatThrownBy(() -> WorkloadApi.fetch(address, TIMEOUT, id -> true))
           .hasMessage("the Workload API address '" + address + "' is not of the form unix:///absolute/path");
@@ -107,7 +107,7 @@ class WorkloadApiTest {
   }
 
   @Test
-  void bothSpellingsOfAnAbsolutePathAreTaken() throws Exception {
+  void acceptsBothUnixAddressForms() throws Exception {
     assertThat(WorkloadApi.socketOf("unix:///run/a.sock")).isEqualTo(Path.of("/run/a.sock"));
     assertThat(WorkloadApi.socketOf("unix:/run/a.sock")).isEqualTo(Path.of("/run/a.sock"));
   }

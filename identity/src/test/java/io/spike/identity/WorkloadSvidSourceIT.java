@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a program that stays goes through with its agent. */
+/** Tests a long-lived source against agent restarts, rotations and failures. */
 @Tag("faults")
 class WorkloadSvidSourceIT {
 
@@ -64,7 +64,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void anAbsentAgentIsWaitedForAsLongAsAllowedAndThenNamed() {
+  void missingAgentIsReportedAfterTimeout() {
     Instant before = Instant.now();
     assertThatThrownBy(() -> WorkloadSvidSource.open("unix://" + socket, Duration.ofMillis(600), _ -> true))
         .isInstanceOf(IdentityUnavailableException.class)
@@ -73,7 +73,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void anAgentThatComesLaterIsFound() throws Exception {
+  void lateAgentIsFound() throws Exception {
     try (ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor()) {
       later.schedule(() -> listen(Registrations.everyone(NEXUS)), 500, TimeUnit.MILLISECONDS);
       try (WorkloadSvidSource source = open()) {
@@ -105,7 +105,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void anAgentThatDiesLeavesTheLastIdentityAndIsFoundAgain() throws Exception {
+  void agentCrashKeepsLastIdentityUntilReconnect() throws Exception {
     try (WorkloadSvidSource source = openOn(listen(Registrations.everyone(NEXUS)))) {
       Identity last = source.current();
       api.close();
@@ -125,7 +125,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void anAgentThatStopsGracefullyIsCalledAgain() throws Exception {
+  void reconnectsAfterGracefulStreamEnd() throws Exception {
     try (DevSocket listening = listen(Registrations.everyone(NEXUS)); WorkloadSvidSource source = open()) {
       listening.endStreams();
       await().until(() -> source.current().generation() > 1);
@@ -145,7 +145,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void permissionDeniedForTooLongIsSaid() throws Exception {
+  void persistentPermissionDeniedIsReported() throws Exception {
     try (DevSocket listening = listen(Registrations.everyone())) {
       assertThatThrownBy(() -> WorkloadSvidSource.open(listening.endpoint(), Duration.ofMillis(700), _ -> true))
           .hasMessage(
@@ -154,7 +154,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void aWithdrawnIdentityIsUsedNoMoreUntilItIsGrantedAgain() throws Exception {
+  void withdrawnIdentityIsUnusableUntilRegranted() throws Exception {
     Registrations registrations = Registrations.everyone(NEXUS);
     try (DevSocket _ = listen(registrations); WorkloadSvidSource source = open()) {
       X509Certificate[] peer = source.current().chain().toArray(new X509Certificate[0]);
@@ -180,7 +180,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void theWantedIdentityIsTakenInEveryUpdate() throws Exception {
+  void everyUpdateSelectsMatchingIdentity() throws Exception {
     Registrations registrations = Registrations.everyone(PILOT, NEXUS);
     try (DevSocket listening = listen(registrations);
         WorkloadSvidSource source = WorkloadSvidSource.open(listening.endpoint(), TIMEOUT, NEXUS::equals)) {
@@ -195,7 +195,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void aStalledStreamIsOpenedAnewBeforeTheSvidExpires() throws Exception {
+  void stalledStreamIsReopenedBeforeSvidExpires() throws Exception {
     DevAuthority brief = DevAuthority.create("spike.ist", Duration.ofSeconds(3));
     try (DevWorkloadApi stalling = DevWorkloadApi.start(brief, true);
         DevSocket listening = stalling.listen(socket, Registrations.everyone(NEXUS));
@@ -208,7 +208,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void garbageIsReportedAndSurvived() throws Exception {
+  void nonHttp2ResponseIsReportedAndRetried() throws Exception {
     byte[] garbage = "HTTP/1.1 400 Bad Request\r\n\r\nno such thing here".getBytes(StandardCharsets.US_ASCII);
     try (FakeAgent agent = new FakeAgent(socket, garbage, 1)) {
       assertThatThrownBy(() -> WorkloadSvidSource.open("unix://" + socket, Duration.ofSeconds(1), _ -> true))
@@ -218,7 +218,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void silenceIsEndedByTheDeadline() throws Exception {
+  void silentAgentTimesOut() throws Exception {
     try (FakeAgent _ = new FakeAgent(socket, new byte[0], 1)) {
       Instant before = Instant.now();
       assertThatThrownBy(() -> WorkloadApi.fetch("unix://" + socket, Duration.ofMillis(500), _ -> true))
@@ -228,7 +228,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void aFailingListenerStopsNeitherTheOthersNorTheWatching() throws Exception {
+  void failingListenerDoesNotStopUpdates() throws Exception {
     List<Identity> seen = new CopyOnWriteArrayList<>();
     try (DevSocket _ = listen(Registrations.everyone(NEXUS)); WorkloadSvidSource source = open()) {
       source.onChange(_ -> {
@@ -243,7 +243,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void aFaultOfWhoChoosesTheIdentityIsToldAndSurvived() throws Exception {
+  void selectorExceptionIsReportedAndRecovers() throws Exception {
     AtomicBoolean broken = new AtomicBoolean();
     try (DevSocket listening = listen(Registrations.everyone(NEXUS));
         WorkloadSvidSource source = WorkloadSvidSource.open(listening.endpoint(), TIMEOUT, _ -> {

@@ -13,7 +13,7 @@ class EndpointTest {
 
   @ParameterizedTest
   @EnumSource
-  void errorBodyHasTheDeclaredForm(ErrorCode code) {
+  void errorBodyMatchesDeclaredFormat(ErrorCode code) {
     String err = "\"err\":\"" + code.wire() + "\"}";
 
     assertThat(SecretEndpoints.PUT_SECRET.errorBody(code)).asString(UTF_8).isEqualTo("{" + err);

@@ -25,7 +25,7 @@ class AuditStreamTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** What the sink was given, write by write. */
+  /** The data passed to the sink, one element per write. */
   private final List<String> writes = Collections.synchronizedList(new ArrayList<>());
 
   private void told(boolean resources, AuditLine line) {
@@ -36,7 +36,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void aRequestIsOneLineInTheShapeOfSpikesWithCallerAndResource() {
+  void requestIsWrittenAsOneUpstreamCompatibleLine() {
     told(true, READ);
 
     assertThat(writes).containsExactly("{\"time\":\"2026-11-22T01:02:03.5015Z\",\"audit\":{\"Component\":\"nexus-2\","
@@ -47,7 +47,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void whatAFailedRequestNamesCannotBreakTheLine() {
+  void resourceWithNewlineIsEscaped() {
     told(true, DENIED);
 
     assertThat(writes.getFirst().strip())
@@ -57,7 +57,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void theResourceCanBeLeftOut() {
+  void resourceCanBeOmitted() {
     told(false, READ);
 
     assertThat(writes.getFirst()).contains("\"Resource\":\"\"", "\"TrailID\":\"r-1\"").doesNotContain("creds");
@@ -65,7 +65,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void noRequestWaitsForWhoReadsAndAGapIsCountedWhereItIs() throws Exception {
+  void blockedSinkDropsLinesAndReportsGap() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch read = new CountDownLatch(1);
     AuditStream stream = new AuditStream(written -> {
@@ -73,7 +73,7 @@ class AuditStreamTest {
       await(read);
       writes.add(new String(written, UTF_8));
     }, true, 2000);
-    // On one thread: where a request waits it never gets to its second one.
+    // All writes use one thread, so a blocking write would hang the test.
     stream.tell(DENIED);
     begun.await();
     for (int i = 1; i < 1000; i++) {
@@ -94,7 +94,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void whatIsNotWrittenIsCountedAndTheNextLineStandsAlone() {
+  void failedWriteIsCountedAndNextLineStartsCleanly() {
     AuditStream stream = new AuditStream(written -> {
       writes.add(new String(written, UTF_8));
       if (writes.size() <= 2) {
@@ -114,7 +114,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void standardErrorIsWrittenWhenItsWriterGoesOnAndHoldsNobodyUpWhileNobodyReads() throws Exception {
+  void standardErrorDropsMessagesInsteadOfBlocking() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch read = new CountDownLatch(1);
     StandardError error = new StandardError(written -> {

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each message, byte for byte as SPIKE's Go programs write it, and back. */
+/** Checks that each message encodes to the same bytes as in SPIKE's Go programs, and decodes again. */
 class ExactBytesTest {
 
   private static final Instant T1 = Instant.parse("2026-01-02T03:04:05.600Z");
@@ -178,14 +178,14 @@ class ExactBytesTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  <T> void everyMessageHasTheseBytesAndReadsBack(Codec<T> codec, T message, String json) throws BadMessageException {
+  <T> void messageRoundTripsWithExactBytes(Codec<T> codec, T message, String json) throws BadMessageException {
     String exact = json.replace('\'', '"');
     assertThat(new String(codec.encode(message), UTF_8)).isEqualTo(exact);
     assertThat(codec.decode(exact.getBytes(UTF_8))).isEqualTo(message);
   }
 
   @Test
-  void theAnswerToAGetCanBeMadeFromTheStoredBytesAlone() {
+  void getResponseEncodesDirectlyFromStoredBytes() {
     SecretValues values = SecretValues.of(Map.of("k", "<v>"));
     assertThat(SecretCodecs.encodeGetAnswer(ValuesJson.encode(values)))
         .isEqualTo(SecretCodecs.GET_ANSWER.encode(new GetSecretAnswer(values, null)));
@@ -194,7 +194,7 @@ class ExactBytesTest {
   }
 
   @Test
-  void stringsAreEscapedAsGoEscapesThem() {
+  void stringEscapingMatchesGo() {
     String text = "\"\\/<>&\b\f\n\r\t\u0001\u001f\u007f\u2028\u2029ä\ud83d\udd11";
     assertThat(new String(ValuesJson.encode(SecretValues.of(Map.of("k", text))), UTF_8))
         .isEqualTo("{\"k\":\"\\\"\\\\/\\u003c\\u003e\\u0026\\b\\f\\n\\r\\t\\u0001\\u001f\u007f\\u2028\\u2029"
@@ -203,7 +203,7 @@ class ExactBytesTest {
 
   @ParameterizedTest
   @MethodSource("times")
-  void timesAreTrimmedAsGoTrimsThem(Instant time, String text) {
+  void timeFormattingMatchesGo(Instant time, String text) {
     assertThat(GoTime.format(time)).isEqualTo(text);
     assertThat(GoTime.parse(text)).isEqualTo(time);
   }
@@ -217,7 +217,7 @@ class ExactBytesTest {
   }
 
   @Test
-  void timesWithAnOffsetAreRead() {
+  void parsesTimeWithOffset() {
     assertThat(GoTime.parse("2026-02-03T02:00:00.5+02:00")).isEqualTo(Instant.parse("2026-02-03T00:00:00.500Z"));
   }
 }

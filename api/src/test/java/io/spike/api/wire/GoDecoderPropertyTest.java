@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Requests written in every way that Go's decoder takes, by chance: the writer keeps the books on what Go would have read, field by
- * field and in order, and the codec must read the same.
+ * Generates random requests in every form that Go's decoder accepts. The generator tracks the values that Go would
+ * decode, and the codec must produce the same.
  */
 class GoDecoderPropertyTest {
 
@@ -28,7 +28,7 @@ class GoDecoderPropertyTest {
   private static final String[] TEXTS = {"", "a", "db/creds", "\u00e9\u4e2d", "\ud83d\udd11", "\"\\/\b\f\n\r\t", "null",
       "<>&\u2028", "x".repeat(300)};
 
-  /** Writes one body and knows what it means. */
+  /** Generates one request body and tracks its expected values. */
   private static final class Writer {
 
     private final Random random;
@@ -80,7 +80,7 @@ class GoDecoderPropertyTest {
       space();
     }
 
-    /** A map grows with each mention of its field, and ends with null. */
+    /** Repeating a map field merges the entries; null clears the map. */
     private void values() {
       name("values");
       if (random.nextInt(5) == 0) {
@@ -113,7 +113,9 @@ class GoDecoderPropertyTest {
       out.append('}');
     }
 
-    /** A list begins anew with each mention; null is zero, also where Go keeps what an earlier mention had in its place. */
+    /**
+     * Repeating a list field replaces the list. A null element is zero, even where Go would keep the earlier element.
+     */
     private void versions() {
       name("versions");
       if (random.nextInt(5) == 0) {
@@ -137,7 +139,7 @@ class GoDecoderPropertyTest {
       versions = all;
     }
 
-    /** Names of fields count in any case, the long s and the Kelvin sign included, and escaped as any text. */
+    /** Field names are case-insensitive, including the long s and the Kelvin sign, and may contain escapes. */
     private void name(String name) {
       space();
       StringBuilder written = new StringBuilder();
@@ -212,7 +214,7 @@ class GoDecoderPropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void howeverARequestIsWrittenItReadsAsInGo(long seed) throws BadMessageException {
+  void randomRequestsDecodeAsInGo(long seed) throws BadMessageException {
     int withValues = 0;
     for (int i = 0; i < BODIES; i++) {
       Writer writer = new Writer(seed * BODIES + i);
@@ -230,7 +232,7 @@ class GoDecoderPropertyTest {
 
   @ParameterizedTest
   @ValueSource(longs = {4, 5})
-  void noBeginningOfARequestIsARequest(long seed) {
+  void truncatedRequestIsRejected(long seed) {
     for (int i = 0; i < BODIES / 20; i++) {
       byte[] body = new Writer(seed * BODIES + i).body().strip().getBytes(UTF_8);
       for (int length = 0; length < body.length; length++) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Go's decoder lets pass and what it refuses. */
+/** Checks that the codecs accept and reject the same input as Go's decoder. */
 class GoDecoderTest {
 
   private static PutSecretRequest put(String json) throws BadMessageException {
@@ -35,43 +35,43 @@ class GoDecoderTest {
   }
 
   @Test
-  void fieldNamesMatchInAnyCase() throws BadMessageException {
+  void fieldNamesAreCaseInsensitive() throws BadMessageException {
     assertThat(get("{'PATH':'a','Version':3}")).isEqualTo(new GetSecretRequest("a", 3));
     assertThat(get("{'ver\u017fion':3}")).isEqualTo(new GetSecretRequest("", 3));
   }
 
   @Test
-  void namesInsideValuesKeepTheirCase() throws BadMessageException {
+  void valueKeysAreCaseSensitive() throws BadMessageException {
     assertThat(values("{'K':'1','k':'2'}")).isEqualTo(Map.of("K", "1", "k", "2"));
   }
 
   @Test
-  void unknownFieldsAreSkippedWhateverTheyHold() throws BadMessageException {
+  void unknownFieldsAreSkipped() throws BadMessageException {
     assertThat(get("{'x':{'path':'no','y':[1,{'z':null}]},'path':'a','q':1e400}"))
         .isEqualTo(new GetSecretRequest("a", 0));
   }
 
   @Test
-  void nullLeavesAFieldAsItIs() throws BadMessageException {
+  void nullLeavesFieldUnchanged() throws BadMessageException {
     assertThat(get("{'path':null,'version':null}")).isEqualTo(new GetSecretRequest("", 0));
     assertThat(get("{'path':'a','path':null}").path()).isEqualTo("a");
   }
 
   @Test
-  void aBodyOfNullIsAnEmptyRequest() throws BadMessageException {
+  void nullBodyIsEmptyRequest() throws BadMessageException {
     assertThat(put(" null ")).isEqualTo(new PutSecretRequest("", null));
     assertThatCode(() -> EmptyCodecs.checkRequest("null".getBytes(UTF_8))).doesNotThrowAnyException();
   }
 
   @Test
-  void theLastOfTwoScalarsWinsAndTwoMapsAreMerged() throws BadMessageException {
+  void repeatedFieldsOverwriteScalarsAndMergeMaps() throws BadMessageException {
     assertThat(put("{'path':'a','path':'b'}").path()).isEqualTo("b");
     assertThat(values("{'a':'1','b':'2'},'values':{'b':'3','c':'4'}")).isEqualTo(Map.of("a", "1", "b", "3", "c", "4"));
     assertThat(put("{'values':{'a':'1'},'values':null}").values()).isNull();
   }
 
   @Test
-  void aNullValueInAMapIsTheEmptyString() throws BadMessageException {
+  void nullMapValueIsEmptyString() throws BadMessageException {
     assertThat(values("{'a':null}")).isEqualTo(Map.of("a", ""));
     assertThat(values("{'a':'1','a':null}")).isEqualTo(Map.of("a", ""));
   }
@@ -86,7 +86,7 @@ class GoDecoderTest {
   }
 
   @Test
-  void minusZeroIsZero() throws BadMessageException {
+  void versionAcceptsNegativeZeroAndLongBounds() throws BadMessageException {
     assertThat(get("{'version':-0}").version()).isZero();
     assertThat(get("{'version':9223372036854775807}").version()).isEqualTo(Long.MAX_VALUE);
     assertThat(get("{'version':-9223372036854775808}").version()).isEqualTo(Long.MIN_VALUE);
@@ -94,20 +94,20 @@ class GoDecoderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1.0", "1e0", "01", "9223372036854775808", "'1'", "true", "[1]", "{}", "+1", "0x1", "NaN"})
-  void aVersionIsAWholeNumberAndNothingElse(String version) {
+  void versionRejectsNonIntegers(String version) {
     assertThatThrownBy(() -> get("{'version':" + version + "}")).isInstanceOf(BadMessageException.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", " ", "\n"})
-  void anEmptyBodyIsAnError(String body) {
+  void emptyBodyIsRejected(String body) {
     assertThatThrownBy(() -> get(body)).isInstanceOf(BadMessageException.class).hasMessageContaining("empty");
     assertThatThrownBy(() -> EmptyCodecs.checkRequest(body.getBytes(UTF_8))).isInstanceOf(BadMessageException.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"{} {}", "{}x", "null null", "{},"})
-  void anythingBehindTheValueIsAnError(String body) {
+  void trailingContentIsRejected(String body) {
     assertThatThrownBy(() -> get(body)).isInstanceOf(BadMessageException.class);
   }
 
@@ -123,14 +123,14 @@ class GoDecoderTest {
   }
 
   @Test
-  void nullElementsOfAListAreZeroAndANullListIsEmpty() throws BadMessageException {
+  void nullElementIsZeroAndNullListIsEmpty() throws BadMessageException {
     assertThat(SecretCodecs.VERSIONS_REQUEST.decode("{\"versions\":[1,null]}".getBytes(UTF_8)).versions())
         .isEqualTo(List.of(1L, 0L));
     assertThat(SecretCodecs.VERSIONS_REQUEST.decode("{\"versions\":null}".getBytes(UTF_8)).versions()).isEmpty();
   }
 
   @Test
-  void bodiesInUtf16OrWithAByteOrderMarkAreErrors() {
+  void utf16AndByteOrderMarkAreRejected() {
     for (byte[] body : List.of("{}".getBytes(java.nio.charset.StandardCharsets.UTF_16BE),
         "{}".getBytes(java.nio.charset.StandardCharsets.UTF_16LE), "\ufeff{}".getBytes(UTF_8),
         "\ufeff{}".getBytes(java.nio.charset.StandardCharsets.UTF_16BE))) {
@@ -139,7 +139,7 @@ class GoDecoderTest {
   }
 
   @Test
-  void aShortArrayOfBytesIsFilledUpAndALongOneIsCut() throws BadMessageException {
+  void shardArrayIsPaddedOrTruncated() throws BadMessageException {
     byte[] filled = KeeperCodecs.CONTRIBUTE_REQUEST.decode("{\"shard\":[1,null,3]}".getBytes(UTF_8)).shard();
     assertThat(filled).hasSize(32).startsWith(1, 0, 3, 0);
     String longer = "{\"shard\":[" + "9,".repeat(32) + "300,\"x\"]}";
@@ -148,14 +148,14 @@ class GoDecoderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[256]", "[-1]", "[1.5]", "'AAAA'", "['1']", "{}"})
-  void aShardIsAnArrayOfBytesAndNothingElse(String shard) {
+  void shardRejectsAnythingButByteArray(String shard) {
     assertThatThrownBy(
         () -> KeeperCodecs.CONTRIBUTE_REQUEST.decode(("{\"shard\":" + shard + "}").replace('\'', '"').getBytes(UTF_8)))
         .isInstanceOf(BadMessageException.class).hasMessageContaining("shard");
   }
 
   @Test
-  void bytesAreBase64WithLineEndsOrAnArrayOfNumbers() throws BadMessageException {
+  void bytesAcceptBase64OrNumberArray() throws BadMessageException {
     assertThat(nonce("\"AQ\\r\\nI=\"")).containsExactly(1, 2);
     assertThat(nonce("[1,2,255]")).containsExactly(1, 2, 255);
     assertThat(nonce("\"\"")).isEmpty();
@@ -164,7 +164,7 @@ class GoDecoderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\"AQI\"", "\"AQI==\"", "\"A_I=\"", "\"AQ I=\"", "[256]", "5", "\"=AQI\"", "\"AQ==AQ==\""})
-  void anythingElseIsNotBytes(String json) {
+  void malformedBytesAreRejected(String json) {
     assertThatThrownBy(() -> nonce(json)).isInstanceOf(BadMessageException.class).hasMessageContaining("nonce");
   }
 
@@ -173,14 +173,14 @@ class GoDecoderTest {
   }
 
   @Test
-  void aVersionOfTheCipherIsAByteAndNothingElse() throws BadMessageException {
+  void cipherVersionMustFitInByte() throws BadMessageException {
     assertThat(version("49")).isEqualTo(49);
     assertThat(version("null")).isEqualTo(0);
     for (String bad : List.of("256", "-1", "1.0", "\"1\"")) {
       assertThatThrownBy(() -> version(bad)).as(bad).isInstanceOf(BadMessageException.class);
     }
     assertThat(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(new byte[0], null)))
-        .as("as Go decrypts nothing").isEqualTo("{\"plaintext\":null}".getBytes(UTF_8));
+        .as("an empty plaintext encodes as null, as in Go").isEqualTo("{\"plaintext\":null}".getBytes(UTF_8));
   }
 
   private static int version(String json) throws BadMessageException {
@@ -188,13 +188,13 @@ class GoDecoderTest {
   }
 
   @Test
-  void deepNestingIsRefusedAndNotFollowed() {
+  void deepNestingIsRejected() {
     String deep = "{\"x\":" + "[".repeat(100_000) + "]".repeat(100_000) + "}";
     assertThatThrownBy(() -> get(deep)).isInstanceOf(BadMessageException.class);
   }
 
   @Test
-  void errorsNameThePlaceAndNeverTheContent() {
+  void errorsReportLocationButNotContent() {
     assertThatThrownBy(() -> put("{'path':'a','values':{'k':canary}}")).isInstanceOf(BadMessageException.class)
         .hasMessageMatching("the body is not valid JSON at line 1, column \\d+").hasMessageNotContaining("canary");
     assertThatThrownBy(() -> put("{'path':1}")).hasMessage("field 'path' is not a string");

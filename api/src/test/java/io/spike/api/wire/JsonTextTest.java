@@ -13,19 +13,19 @@ class JsonTextTest {
   }
 
   @Test
-  void objectsAndArraysAreSpreadAsGoSpreadsThem() {
+  void indentationMatchesGo() {
     assertThat(indented("{\"a\":{\"b\":[1,2]},\"c\":null}", 2))
         .isEqualTo("{\n  \"a\": {\n    \"b\": [\n      1,\n      2\n    ]\n  },\n  \"c\": null\n}");
   }
 
   @Test
-  void emptyOnesStayOnOneLine() {
+  void emptyContainersStayOnOneLine() {
     assertThat(indented("{}", 2)).isEqualTo("{}");
     assertThat(indented("{\"a\":[],\"b\":{}}", 4)).isEqualTo("{\n    \"a\": [],\n    \"b\": {}\n}");
   }
 
   @Test
-  void punctuationInsideStringsIsLeftAlone() {
+  void punctuationInsideStringsIsUnchanged() {
     assertThat(indented("{\"a{\":\"x,:\\\"]y\\\\\"}", 2)).isEqualTo("{\n  \"a{\": \"x,:\\\"]y\\\\\"\n}");
   }
 

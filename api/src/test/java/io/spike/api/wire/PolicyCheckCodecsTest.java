@@ -23,7 +23,7 @@ class PolicyCheckCodecsTest {
   }
 
   @Test
-  void messagesAreReadAsTheyAreWritten() throws BadMessageException {
+  void messagesRoundTrip() throws BadMessageException {
     assertMessage(PolicyCheckCodecs.EXPLAIN_REQUEST, new ExplainRequest("spiffe://a/b", "db", "read"),
         "{'spiffeid':'spiffe://a/b','path':'db','action':'read'}");
     ExplainAnswer.PolicyVersion p = new ExplainAnswer.PolicyVersion("p", 2, new Position(1, 42));

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** SPIKE's policy messages in exact bytes, its misspelt field included. */
+/** Checks the exact bytes of SPIKE's policy messages, including its misspelled field. */
 class PolicyCodecsTest {
 
   private static final PolicyDetails POLICY = new PolicyDetails("p", "^spiffe://a$", "^x$", List.of("read"),
@@ -31,7 +31,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void requestsSaySpiffeidAndAnswersSpiffied() throws BadMessageException {
+  void onlyResponsesUseMisspelledPatternField() throws BadMessageException {
     PutPolicyRequest put = new PutPolicyRequest("p", "^spiffe://a$", "^x$", List.of("read"), OptionalLong.empty());
     byte[] request = bytes("{'name':'p','spiffeidPattern':'^spiffe://a$','pathPattern':'^x$','permissions':['read']}");
     assertThat(PolicyCodecs.PUT_REQUEST.encode(put)).isEqualTo(request);
@@ -46,7 +46,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void anErrorHasTheZeroBody() throws BadMessageException {
+  void errorResponseHasZeroValueBody() throws BadMessageException {
     byte[] zero = bytes("{'id':'','name':'','spiffiedPattern':'','pathPattern':'','permissions':null,"
         + "'createdAt':'0001-01-01T00:00:00Z','updatedAt':'0001-01-01T00:00:00Z','err':'api_not_found'}");
     PolicyAnswer failed = new PolicyAnswer(null, ErrorCode.API_NOT_FOUND);
@@ -57,7 +57,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void aListOfSpikesOwnServerIsReadToo() throws BadMessageException {
+  void decodesUpstreamPolicyList() throws BadMessageException {
     assertThat(PolicyCodecs.LIST_ANSWER.decode(bytes("{'policies':[{'id':'','name':'p'}]}")).policies())
         .extracting(PolicyDetails::name, PolicyDetails::version)
         .containsExactly(org.assertj.core.groups.Tuple.tuple("p", 0L));
@@ -68,7 +68,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void aCheckAndSetIsOurs() throws BadMessageException {
+  void idRequestSupportsOptionalCas() throws BadMessageException {
     assertThat(PolicyCodecs.ID_REQUEST.decode(bytes("{'ID':'p','cas':3}")))
         .isEqualTo(new PolicyIdRequest("p", OptionalLong.of(3)));
     assertThat(PolicyCodecs.ID_REQUEST.decode(bytes("{'id':'p','cas':null}")).cas()).isEmpty();
@@ -79,7 +79,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void aVersionIsAskedForByNumberAndOtherwiseNotMentioned() throws BadMessageException {
+  void idRequestOmitsUnsetVersion() throws BadMessageException {
     PolicyIdRequest second = new PolicyIdRequest("p", OptionalLong.empty(), 2);
     assertThat(text(PolicyCodecs.ID_REQUEST.encode(second))).isEqualTo("{\"id\":\"p\",\"version\":2}");
     assertThat(PolicyCodecs.ID_REQUEST.decode(bytes("{'id':'p','version':2}"))).isEqualTo(second);
@@ -88,7 +88,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void filtersAreTakenAsTheyAre() throws BadMessageException {
+  void listFiltersAreNotValidated() throws BadMessageException {
     assertThat(PolicyCodecs.LIST_REQUEST.decode(bytes("{}"))).isEqualTo(new ListPoliciesRequest("", ""));
     assertThat(PolicyCodecs.LIST_REQUEST.decode(bytes("{'spiffeIDPattern':'(','pathpattern':null}")))
         .isEqualTo(new ListPoliciesRequest("(", ""));

@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** JSON that is kept as it was sent. */
 class RawJsonTest {
 
   private static RawJson json(String text) throws BadMessageException {
@@ -16,7 +15,7 @@ class RawJsonTest {
   }
 
   @Test
-  void onlyWhiteSpaceBetweenTokensGoes() throws Exception {
+  void parseStripsOnlyWhitespaceBetweenTokens() throws Exception {
     assertThat(json(" { \"a b\" : [ 1.0 , 1e3 ,\n\"\\\" ,\\u00e9\" ] } ").text())
         .isEqualTo("{\"a b\":[1.0,1e3,\"\\\" ,\\u00e9\"]}");
     assertThatThrownBy(() -> json("{\"a\":1}{")).isInstanceOf(BadMessageException.class);
@@ -24,7 +23,7 @@ class RawJsonTest {
   }
 
   @Test
-  void partsAreFoundWhateverIsInStrings() throws Exception {
+  void membersAndElementsIgnorePunctuationInStrings() throws Exception {
     RawJson value = json("{\"a\":\"}],:\\\\\",\"b\":[{},[]],\"\\u0063\":{},\"a\":2}");
     assertThat(value.members().keySet()).containsExactly("a", "b", "c");
     assertThat(value.members().get("a")).hasToString("RawJson[1 bytes]");
@@ -51,7 +50,7 @@ class RawJsonTest {
       [1,2]             | {"a":"b","c":null} | {"a":"b"}
       {}                | {"a":{"bb":{"ccc":null}}} | {"a":{"bb":{}}}
       """)
-  void aMergePatchDoesWhatTheStandardSays(String target, String patch, String result) throws Exception {
+  void mergePatchFollowsRfc7386(String target, String patch, String result) throws Exception {
     assertThat(new String(json(target).patched(json(patch)), UTF_8)).isEqualTo(result);
   }
 }

@@ -34,7 +34,7 @@ class RoundTripTest {
   }
 
   @Test
-  void anyValuesReadBackAsTheyWereWritten() throws BadMessageException {
+  void randomValuesRoundTrip() throws BadMessageException {
     Random random = new Random(20260903);
     for (int round = 0; round < ROUNDS; round++) {
       SecretValues values = values(random);
@@ -45,7 +45,7 @@ class RoundTripTest {
   }
 
   @Test
-  void theStoredFormIsCanonicalHoweverTheRequestWasWritten() throws BadMessageException {
+  void storedFormIsCanonical() throws BadMessageException {
     byte[] spaced = "{ \"values\" : { \"b\" : \"\\u0041\" , \"a\" : \"\\/\" } }".getBytes(UTF_8);
     byte[] tight = "{\"values\":{\"a\":\"/\",\"b\":\"A\"}}".getBytes(UTF_8);
     assertThat(ValuesJson.encode(SecretCodecs.PUT_REQUEST.decode(spaced).values()))
@@ -54,7 +54,7 @@ class RoundTripTest {
   }
 
   @Test
-  void noDamageToABodyEndsInAnythingButAMessageOrARefusal() {
+  void corruptBodyDecodesOrThrowsBadMessage() {
     Random random = new Random(20260904);
     byte[] sound = SecretCodecs.PUT_REQUEST
         .encode(new PutSecretRequest("a/b", SecretValues.of(Map.of("k", "v\n\u2028"))));

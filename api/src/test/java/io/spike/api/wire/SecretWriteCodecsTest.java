@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Our own routes for secrets: what one end writes the other reads, and what a person types is understood or refused. */
+/** Codecs of the secret routes that upstream SPIKE does not have. */
 class SecretWriteCodecsTest {
 
   private static <T> T there(Codec<T> codec, T message) throws BadMessageException {
@@ -24,7 +24,7 @@ class SecretWriteCodecsTest {
   }
 
   @Test
-  void messagesReadBackAsTheyWereWritten() throws BadMessageException {
+  void messagesRoundTrip() throws BadMessageException {
     var patch = new WriteSecretRequest("a b", SecretValues.of(Map.of("tls.crt", "x")), true, List.of("old"),
         OptionalLong.of(0));
     assertThat(there(SecretWriteCodecs.WRITE_REQUEST, patch)).isEqualTo(patch);
@@ -47,13 +47,13 @@ class SecretWriteCodecsTest {
   }
 
   @Test
-  void whatIsLeftOutMeansNothingSpecial() throws BadMessageException {
+  void omittedFieldsUseDefaults() throws BadMessageException {
     WriteSecretRequest write = SecretWriteCodecs.WRITE_REQUEST.decode("{\"path\":\"a\"}".getBytes(UTF_8));
     assertThat(write).isEqualTo(new WriteSecretRequest("a", null, false, List.of(), OptionalLong.empty()));
   }
 
   @Test
-  void aNegativeVersionIsRefusedWithItsField() {
+  void negativeCasErrorNamesField() {
     assertThatThrownBy(() -> SecretWriteCodecs.WRITE_REQUEST.decode("{\"cas\":-1}".getBytes(UTF_8)))
         .hasMessageContaining("'cas'");
   }

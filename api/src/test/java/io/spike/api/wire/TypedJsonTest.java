@@ -21,7 +21,7 @@ class TypedJsonTest {
   }
 
   @Test
-  void anObjectKeepsItsTextInsideAMessage() throws BadMessageException {
+  void embeddedObjectKeepsExactText() throws BadMessageException {
     for (String data : List.of("{}", "{\"b\":-0.10E+2,\"a\":[{},\"}\\\" \ud83d\ude00\"],\"c\":\"\\u0041\"}",
         "{\"long\":\"" + "x".repeat(100_000) + "\"}")) {
       WriteJsonRequest decoded = CODEC.decode(CODEC.encode(request(data)));
@@ -32,7 +32,7 @@ class TypedJsonTest {
   }
 
   @Test
-  void textThatIsNotOneObjectIsNotSent() {
+  void encodeRejectsAnythingButSingleObject() {
     for (String data : List.of("", "[]", "null", "{", "{},\"patch\":true")) {
       assertThatThrownBy(() -> CODEC.encode(request(data))).isInstanceOf(IllegalArgumentException.class);
     }
@@ -48,7 +48,7 @@ class TypedJsonTest {
       [1,2]             | [2,1]                   | false
       "a"               | "b"                     | false
       """)
-  void equivalenceIgnoresOnlyOrderOfNamesAndEscapes(String left, String right, boolean equivalent) {
+  void equivalenceIgnoresOnlyKeyOrderAndEscapes(String left, String right, boolean equivalent) {
     RawJson a = RawJson.of(left.getBytes(UTF_8));
     RawJson b = RawJson.of(right.getBytes(UTF_8));
 

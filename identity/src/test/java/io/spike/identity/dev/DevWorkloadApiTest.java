@@ -47,10 +47,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** That the protocol is the real one: java-spiffe's own client gets along with it. */
+/** Checks protocol conformance with java-spiffe's own client. */
 class DevWorkloadApiTest {
 
-  /** In a certificate, RFC 5280. */
+  /** The SAN type of a URI in RFC 5280. */
   private static final int URI_NAME = 6;
   private static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
   private static final SpiffeId PILOT = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
@@ -79,21 +79,21 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void itStartsInDevelopmentOnly() {
+  void startsOnlyInDevelopmentMode() {
     assertThatThrownBy(() -> DevWorkloadApi.start(authority, false))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage("the development Workload API issues keys to any caller and can start only in development mode");
   }
 
   @Test
-  void theSocketIsForItsOwnerOnly() throws Exception {
+  void socketIsOwnerOnly() throws Exception {
     listen(PILOT);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path))).isEqualTo("rw-------");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path.getParent()))).isEqualTo("rwx------");
   }
 
   @Test
-  void aSocketInUseIsRefusedAndALeftOverOneReplaced() throws Exception {
+  void listenRejectsActiveSocketAndReplacesStaleOne() throws Exception {
     DevSocket first = listen(PILOT);
     assertThatThrownBy(() -> listen(PILOT)).isInstanceOf(IOException.class)
         .hasMessage("cannot listen on " + path + ": another process is already listening");
@@ -104,14 +104,14 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void aPathTooLongForASocketIsRefused() {
+  void overlongSocketPathIsRejected() {
     Path tooLong = directory.resolve("x".repeat(120));
     assertThatThrownBy(() -> api.listen(tooLong, Registrations.everyone(PILOT)))
         .hasMessage("the socket path " + tooLong + " is longer than 107 bytes");
   }
 
   @Test
-  void javaSpiffesX509SourceTakesSvidAndRotation() throws Exception {
+  void javaSpiffeReceivesSvidAndRotation() throws Exception {
     try (X509Source source = DefaultX509Source.newSource(
         DefaultX509Source.X509SourceOptions.builder().spiffeSocketPath(listen(NEXUS).endpoint()).initTimeout(TIMEOUT)
             .build())) {
@@ -131,7 +131,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void javaSpiffesJwtSourceTakesATokenThatItsOwnParserBelieves() throws Exception {
+  void javaSpiffeFetchesAndValidatesJwt() throws Exception {
     try (JwtSource source = DefaultJwtSource.newSource(
         JwtSourceOptions.builder().spiffeSocketPath(listen(NEXUS).endpoint()).initTimeout(TIMEOUT).build())) {
       JwtSvid token = source.fetchJwtSvid("vault", "other");
@@ -142,7 +142,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void aTokenIsValidatedForItsAudienceOnly() throws Exception {
+  void jwtIsValidOnlyForItsAudience() throws Exception {
     listen(NEXUS, PILOT);
     withStub(true, stub -> {
       String token = stub.fetchJWTSVID(JWTSVIDRequest.newBuilder().addAudience("vault").setSpiffeId(PILOT.toString())
@@ -162,7 +162,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void aTokenOutlivesTheRotationOfItsKeyWhileTheOldOneIsInTheBundle() throws Exception {
+  void jwtStaysValidUntilOldKeyIsRetired() throws Exception {
     listen(NEXUS);
     withStub(true, stub -> {
       String token = stub.fetchJWTSVID(JWTSVIDRequest.newBuilder().addAudience("a").build()).getSvids(0).getSvid();
@@ -175,7 +175,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void everyCallNeedsTheSecurityHeader() throws Exception {
+  void everyCallRequiresSecurityHeader() throws Exception {
     listen(NEXUS);
     withStub(false, stub -> {
       String refusal = "INVALID_ARGUMENT: security header missing from request";
@@ -188,7 +188,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void aTokenNeedsAnAudienceAndAnIdentityOfTheCallers() throws Exception {
+  void jwtRequiresAudienceAndCallerIdentity() throws Exception {
     listen(NEXUS);
     withStub(true, stub -> {
       assertThatThrownBy(() -> stub.fetchJWTSVID(JWTSVIDRequest.getDefaultInstance()))
@@ -200,7 +200,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void aRegisteredProcessGetsItsOwnIdentityAndAnotherDoesNot() throws Exception {
+  void pidRegistrationOverridesDefaultIdentity() throws Exception {
     Registrations registrations = Registrations.everyone(PILOT);
     DevSocket socket = api.listen(path, registrations);
     registrations.registerPid(ProcessHandle.current().pid(), NEXUS);
@@ -211,7 +211,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void aLaterProcessOfTheSameNumberIsNotTheRegisteredOne() {
+  void reusedPidDoesNotMatchRegistration() {
     long pid = ProcessHandle.current().pid();
     long started = CallingProcess.startOf(pid).orElseThrow();
     Registrations registrations = Registrations.everyone(PILOT);
@@ -223,7 +223,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void aUserGetsItsIdentityAndSocketsAreApart() throws Exception {
+  void uidRegistrationAppliesOnlyToItsSocket() throws Exception {
     int uid = (int) Files.getAttribute(directory, "unix:uid");
     Registrations registrations = Registrations.everyone();
     registrations.registerUid(uid, NEXUS);
@@ -233,9 +233,9 @@ class DevWorkloadApiTest {
     assertThat(WorkloadApi.fetch(fixed.endpoint(), TIMEOUT, _ -> true).id()).isEqualTo(PILOT);
   }
 
-  /** SVIDs may have DNS names besides. */
+  /** An SVID may also have DNS names. */
   @Test
-  void anSvidHasTheShapeOfTheStandard() throws Exception {
+  void svidConformsToSpecification() throws Exception {
     X509Certificate leaf = authority.issue(NEXUS).chain().getFirst();
     assertThat(leaf.getSerialNumber().signum()).isPositive();
     assertThat(leaf.getSerialNumber().bitLength()).isGreaterThan(64);
@@ -249,7 +249,7 @@ class DevWorkloadApiTest {
   }
 
   @Test
-  void idsOfOtherTrustDomainsAreNotSigned() {
+  void foreignTrustDomainIdIsNotSigned() {
     assertThatThrownBy(() -> authority.issue(SpiffeId.parse("spiffe://other.org/a")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("spiffe://other.org/a is not in the development trust domain spike.ist");
@@ -275,7 +275,6 @@ class DevWorkloadApiTest {
     return ClientInterceptors.intercept(channel, attach);
   }
 
-  /** What a test does with a stub. */
   private interface StubUse {
     void with(SpiffeWorkloadAPIBlockingStub stub) throws Exception;
   }

@@ -17,7 +17,7 @@ class HeldPortsTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   @Test
-  void aServerListensThereAgainAndAgainAndWhileItIsDownAnybodyIsRefused() throws IOException {
+  void heldPortCanBeReboundAndRefusesWhileIdle() throws IOException {
     try (HeldPorts ports = new HeldPorts()) {
       int port = ports.next();
       for (int round = 0; round < 3; round++) {
@@ -33,7 +33,7 @@ class HeldPortsTest {
   }
 
   @Test
-  void nobodyElseTakesIt() throws IOException {
+  void heldPortCannotBeTaken() throws IOException {
     try (HeldPorts ports = new HeldPorts(); Socket other = new Socket()) {
       int port = ports.next();
       other.setReuseAddress(false);
@@ -42,7 +42,7 @@ class HeldPortsTest {
   }
 
   @Test
-  void letGoOfItIsAnybodys() throws IOException {
+  void closeReleasesPort() throws IOException {
     int port;
     try (HeldPorts ports = new HeldPorts()) {
       port = ports.next();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What servers may say by RFC 9113, and what they may not. */
+/** Tests the client against valid and invalid server behavior under RFC 9113. */
 class GrpcCallTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -65,7 +65,7 @@ class GrpcCallTest {
   }
 
   @Test
-  void messagesArriveHoweverTheyAreCut() throws Exception {
+  void messagesAreReassembledAtAnyFrameBoundary() throws Exception {
     byte[] both = concat(message("first"), message("second"));
     for (int cut = 0; cut <= both.length; cut++) {
       try (ScriptedServer _ = new ScriptedServer(directory.resolve("cut" + cut), script().answerHeaders()
@@ -78,9 +78,9 @@ class GrpcCallTest {
     }
   }
 
-  /** The SPIFFE Workload Endpoint says that such a call must not be repeated. */
+  /** The SPIFFE Workload Endpoint specification forbids retrying this status. */
   @Test
-  void aWorkloadApiThatCallsTheRequestWrongIsAskedOnce() throws Exception {
+  void invalidArgumentIsNotRetried() throws Exception {
     byte[] words = script().trailers(":status", "200", "content-type", "application/grpc", "grpc-status", "3",
         "grpc-message", "no such thing").bytes();
     Path socket = directory.resolve("agent");
@@ -97,7 +97,7 @@ class GrpcCallTest {
   }
 
   @Test
-  void paddingPriorityContinuationPingAndUnknownFramesAreAllPartOfIt() throws Exception {
+  void handlesPaddingPriorityContinuationPingAndUnknownFrames() throws Exception {
     byte[] block = headers(":status", "200", "content-type", "application/grpc+proto");
     byte[] paddedHeaders = concat(new byte[]{2, 0, 0, 0, 0, 7}, concat(Arrays.copyOf(block, 3), new byte[2]));
     byte[] paddedData = concat(concat(new byte[]{3}, message("padded")), new byte[3]);
@@ -118,14 +118,14 @@ class GrpcCallTest {
       assertThat(heard).as("preface").startsWith(HexFormat.of().formatHex(
           "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII)))
           .as("settings acknowledged").contains("000000040100000000")
-          .as("ping answered").contains("0000080601000000000102030405060708")
-          .as("connection window given back, padding included").contains("00000408" + "00" + "00000000" + "0000000f")
-          .as("stream window given back").contains("00000408" + "00" + "00000001" + "0000000f");
+          .as("ping acknowledged").contains("0000080601000000000102030405060708")
+          .as("connection window replenished, including padding").contains("00000408" + "00" + "00000000" + "0000000f")
+          .as("stream window replenished").contains("00000408" + "00" + "00000001" + "0000000f");
     }
   }
 
   @Test
-  void aStreamLargerThanAnyWindowArrives() throws Exception {
+  void receivesMessageLargerThanWindow() throws Exception {
     byte[] large = message("x".repeat(1_000_000));
     Script script = script().answerHeaders();
     for (int at = 0; at < large.length; at += 16_384) {
@@ -135,7 +135,7 @@ class GrpcCallTest {
   }
 
   @Test
-  void aStatusIsToldWithItsNameAndItsDecodedMessage() {
+  void statusErrorHasNameAndDecodedMessage() {
     byte[] script = script().answerHeaders()
         .trailers("grpc-status", "7", "grpc-message", "no identity%20issued %E2%82%AC%0A%zz").bytes();
     assertThatThrownBy(() -> messages(script)).isInstanceOf(GrpcStatusException.class)
@@ -144,7 +144,7 @@ class GrpcCallTest {
   }
 
   @Test
-  void aStatusWithoutAnswerIsUnderstoodEvenHuffmanCoded() {
+  void decodesHuffmanCodedTrailersOnlyResponse() {
     // Go's form: everything in one block, names and values Huffman coded.
     byte[] block = HexFormat.of().parseHex("885f8b1d75d0620d263d4c4d6564" + "40889acac8b21234da8f" + "0137");
     assertThatThrownBy(() -> messages(script().frame(FrameChannel.HEADERS, 0x5, 1, block).bytes()))
@@ -194,7 +194,7 @@ class GrpcCallTest {
             (byte) 0, (byte) 0, (byte) 0).bytes(), "a message exceeds 4194304 bytes"),
         arguments("a reset", script().frame(FrameChannel.RST_STREAM, 0, 1, new byte[]{0, 0, 0, 7}).bytes(),
             "the server reset the call with HTTP/2 error 7"),
-        arguments("a farewell", script().frame(FrameChannel.GOAWAY, 0, 0, new byte[8]).bytes(),
+        arguments("a GOAWAY frame", script().frame(FrameChannel.GOAWAY, 0, 0, new byte[8]).bytes(),
             "the server sent GOAWAY"),
         arguments("a status that is no number", script().answerHeaders().trailers("grpc-status", "x").bytes(),
             "grpc-status is not a number"),
@@ -208,12 +208,12 @@ class GrpcCallTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("broken")
-  void aBrokenServerIsDescribedInOneSentence(String what, byte[] script, String sentence) {
+  void protocolViolationHasSpecificMessage(String what, byte[] script, String sentence) {
     assertThatThrownBy(() -> messages(script)).isInstanceOf(IOException.class).hasMessage(sentence);
   }
 
   @Test
-  void aServerThatHangsUpOrStaysSilentIsNotWaitedFor() throws Exception {
+  void silentOrClosedCallDoesNotBlock() throws Exception {
     try (ScriptedServer _ = new ScriptedServer(directory.resolve("s"), script().bytes()); GrpcCall call = open()) {
       long soon = System.nanoTime() + Duration.ofMillis(200).toNanos();
       assertThatThrownBy(() -> call.next(soon)).isInstanceOf(SocketTimeoutException.class);
@@ -223,7 +223,7 @@ class GrpcCallTest {
   }
 
   @Test
-  void closingFromAnotherThreadEndsTheWait() throws Exception {
+  void closeFromAnotherThreadUnblocksRead() throws Exception {
     try (ScriptedServer _ = new ScriptedServer(directory.resolve("s"), script().bytes()); GrpcCall call = open()) {
       Thread waiting = Thread.ofPlatform().start(() -> assertThatThrownBy(() -> call.next(deadline()))
           .isInstanceOf(IOException.class));
@@ -233,7 +233,7 @@ class GrpcCallTest {
   }
 
   @Test
-  void randomDamageNeverDoesMoreThanFail() throws Exception {
+  void randomCorruptionThrowsOnlyIoException() throws Exception {
     byte[] whole = script().answerHeaders().frame(FrameChannel.DATA, 0, 1, message("hello"))
         .trailers("grpc-status", "0").bytes();
     Random random = new Random(17);
@@ -261,7 +261,7 @@ class GrpcCallTest {
   }
 
   @Test
-  void theRequestIsOneHeadersAndOneDataFrameWithTheMetadata() throws Exception {
+  void requestIsOneHeadersAndOneDataFrame() throws Exception {
     try (ScriptedServer server = new ScriptedServer(directory.resolve("s"),
         script().answerHeaders().trailers("grpc-status", "0").bytes())) {
       try (GrpcCall call = open()) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** RFC 7541: its own examples, and whatever else a server might send. */
+/** The examples of RFC 7541, and malformed input. */
 class HpackTest {
 
   private static List<String> decode(String hex) throws Http2Exception {
@@ -21,7 +21,7 @@ class HpackTest {
 
   /** Appendix C.2. */
   @Test
-  void theExamplesOfEachRepresentationDecode() throws Exception {
+  void decodesEachRepresentation() throws Exception {
     assertThat(decode("400a637573746f6d2d6b65790d637573746f6d2d686561646572")).containsExactly("custom-key",
         "custom-header");
     assertThat(decode("040c2f73616d706c652f70617468")).containsExactly(":path", "/sample/path");
@@ -31,14 +31,14 @@ class HpackTest {
 
   /** Appendix C.4.1: Huffman, static entries and a literal together. */
   @Test
-  void theExampleOfAHuffmanCodedRequestDecodes() throws Exception {
+  void decodesHuffmanCodedRequest() throws Exception {
     assertThat(decode("828684418cf1e3c2e5f23a6ba0ab90f4ff")).containsExactly(":method", "GET", ":scheme", "http",
         ":path", "/", ":authority", "www.example.com");
   }
 
   /** What Go's gRPC server sends after our SETTINGS: a table size of zero, then literals. */
   @Test
-  void aTableSizeOfZeroIsTakenAndAnyOtherRefused() throws Exception {
+  void onlyZeroTableSizeIsAccepted() throws Exception {
     assertThat(decode("2088")).containsExactly(":status", "200");
     assertThatThrownBy(() -> decode("3fe11f88")).isInstanceOf(Http2Exception.class);
     assertThatThrownBy(() -> decode("8820")).isInstanceOf(Http2Exception.class);
@@ -50,7 +50,7 @@ class HpackTest {
       "25a849e95bb8e8b4bf, custom-value", "6402, 302", "aec3771a4b, private",
       "d07abe941054d444a8200595040b8166e082a62d1bff, 'Mon, 21 Oct 2013 20:13:21 GMT'",
       "9d29ad171863c78f0b97c8e9ae82ae43d3, https://www.example.com", "9bd9ab, gzip"})
-  void theHuffmanExamplesDecode(String hex, String text) throws Exception {
+  void decodesHuffmanExamples(String hex, String text) throws Exception {
     byte[] bytes = HexFormat.of().parseHex(hex);
     assertThat(Huffman.decode(bytes, 0, bytes.length)).isEqualTo(text);
   }
@@ -63,7 +63,7 @@ class HpackTest {
     assertThatThrownBy(() -> Huffman.decode(bytes, 0, bytes.length)).isInstanceOf(Http2Exception.class);
   }
 
-  /** Index 0; an index beyond the static table; a string longer than its block; numbers without end. */
+  /** Index 0; an index beyond the static table; a string longer than its block; unterminated integers. */
   @ParameterizedTest
   @ValueSource(strings = {"80", "be", "ff00", "000561", "00", "0001", "7fffffffffffffff7f", "00016180ff",
       "00016101620001617fffffffff0f"})
@@ -72,7 +72,7 @@ class HpackTest {
   }
 
   @Test
-  void whatWeEncodeDecodesAtEveryLength() throws Exception {
+  void headersOfAnyLengthRoundTrip() throws Exception {
     for (int length : new int[]{0, 1, 126, 127, 128, 254, 255, 256, 1000, 20_000}) {
       ByteArrayOutputStream block = new ByteArrayOutputStream();
       Hpack.encode(block, "name", "v".repeat(length));
@@ -82,7 +82,7 @@ class HpackTest {
   }
 
   @Test
-  void randomBytesAreDecodedOrRefusedButNothingElse() {
+  void randomBytesDecodeOrThrowCompressionError() {
     Random random = new Random(17);
     for (int i = 0; i < 50_000; i++) {
       byte[] block = new byte[random.nextInt(40)];

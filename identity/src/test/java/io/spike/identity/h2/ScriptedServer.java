@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** Says exactly the given bytes to one caller, and keeps what the caller said. */
+/** Sends the given bytes to one client and records what the client sends. */
 final class ScriptedServer implements AutoCloseable {
 
   private final ServerSocketChannel server;
@@ -41,7 +41,7 @@ final class ScriptedServer implements AutoCloseable {
     }
   }
 
-  /** Everything the caller said until it closed. */
+  /** Everything that the client sent before it closed. */
   byte[] heard() {
     return heard.join();
   }
@@ -51,7 +51,7 @@ final class ScriptedServer implements AutoCloseable {
     server.close();
   }
 
-  /** Puts frames together. */
+  /** Builds a sequence of frames. */
   static final class Script {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 

@@ -70,7 +70,7 @@ class MtlsServerTest {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void aHandlerLearnsWhoCalled(HttpClient.Version version) throws Exception {
+  void handlerSeesPeerIdentity(HttpClient.Version version) throws Exception {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), new PeerEcho());
         HttpClient client = TestNet.client(pilot, version)) {
       HttpResponse<String> response = get(client, server.port());
@@ -82,7 +82,7 @@ class MtlsServerTest {
   }
 
   @Test
-  void aCallerWithoutCertificateOrWithOldTlsGetsNothing() throws Exception {
+  void missingCertificateOrOldTlsIsRejected() throws Exception {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), new PeerEcho());
         HttpClient client = HttpClient.newBuilder().sslContext(anonymous()).build();
         HttpClient old = HttpClient.newBuilder().sslContext(Tls.client(pilot, _ -> true))
@@ -93,7 +93,7 @@ class MtlsServerTest {
   }
 
   @Test
-  void aPeerThatIsNotExpectedDoesNotGetThroughTheHandshake() throws Exception {
+  void unexpectedClientFailsHandshake() throws Exception {
     MtlsServer.Settings nexusOnly = MtlsServer.Settings.of("test", TestNet.anyPort(), nexus, TestNet.NEXUS::equals, 10);
     try (MtlsServer server = MtlsServer.start(nexusOnly, new PeerEcho());
         HttpClient client = TestNet.client(pilot, HttpClient.Version.HTTP_1_1)) {
@@ -102,7 +102,7 @@ class MtlsServerTest {
   }
 
   @Test
-  void aServerThatIsNotTheExpectedOneIsNotCalled() throws Exception {
+  void unexpectedServerFailsHandshake() throws Exception {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(pilot), new PeerEcho());
         HttpClient client = TestNet.client(pilot, HttpClient.Version.HTTP_1_1)) {
       assertThatThrownBy(() -> get(client, server.port())).isInstanceOf(SSLException.class)
@@ -112,7 +112,7 @@ class MtlsServerTest {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void aRequestIsRefusedOnceTheTrustDomainIsGoneOnOldAndResumedConnections(HttpClient.Version version)
+  void trustDomainRemovalRejectsExistingConnections(HttpClient.Version version)
       throws Exception {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), new PeerEcho());
         HttpClient client = TestNet.client(pilot, version)) {
@@ -124,9 +124,9 @@ class MtlsServerTest {
     }
   }
 
-  /** A resumed session skips the trust manager; what the request is asked must not. */
+  /** A resumed session skips the trust manager, so each request must verify the peer. */
   @Test
-  void aResumedSessionIsCheckedAgainAtTheRequest() throws Exception {
+  void resumedSessionIsVerifiedOnEachRequest() throws Exception {
     SSLContext context = Tls.client(pilot, TestNet.NEXUS::equals);
     MtlsServer.Settings settings = TestNet.settings(nexus).withMaxConnectionAge(Duration.ofMillis(1));
     try (MtlsServer server = MtlsServer.start(settings, new PeerEcho())) {
@@ -150,7 +150,7 @@ class MtlsServerTest {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void aConnectionEndsAtItsAgeAndNoRequestIsLost(HttpClient.Version version) throws Exception {
+  void maxConnectionAgeLosesNoRequests(HttpClient.Version version) throws Exception {
     MtlsServer.Settings settings = TestNet.settings(nexus).withMaxConnectionAge(Duration.ofMillis(400));
     try (MtlsServer server = MtlsServer.start(settings, new PeerEcho());
         HttpClient client = TestNet.client(pilot, version)) {
@@ -171,7 +171,7 @@ class MtlsServerTest {
   /** Vault's clients have a token and no certificate; a handshake for each request made them ten times as slow. */
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void aCallerWithoutCertificateKeepsItsConnection(HttpClient.Version version) throws Exception {
+  void clientWithoutCertificateKeepsConnection(HttpClient.Version version) throws Exception {
     MtlsServer.Settings settings = TestNet.settings(nexus).withStrangers();
     try (MtlsServer server = MtlsServer.start(settings, new PeerEcho());
         HttpClient client = HttpClient.newBuilder().version(version).sslContext(anonymous()).build()) {
@@ -185,7 +185,7 @@ class MtlsServerTest {
 
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void aBodyAboveTheLimitIsTheHandlersToAnswerAndNamesTheLimit(HttpClient.Version version) throws Exception {
+  void oversizedBodyErrorReachesHandlerAndNamesLimit(HttpClient.Version version) throws Exception {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), new BodyLength());
         HttpClient client = TestNet.client(pilot, version)) {
       for (String path : new String[]{"/async", "/blocking"}) {
@@ -214,7 +214,7 @@ class MtlsServerTest {
   }
 
   @Test
-  void answersThatLeaveTogetherReachWhomTheyAreFor() throws Exception {
+  void concurrentResponsesReachTheirCallers() throws Exception {
     int callers = 50;
     CountDownLatch here = new CountDownLatch(callers);
     Handler echo = new Handler.Abstract() {
@@ -226,7 +226,7 @@ class MtlsServerTest {
             here.countDown();
             awaitAll(here);
           }
-          // More than the window of a connection takes at once.
+          // Together, the responses exceed the connection's flow-control window.
           response.write(true, ByteBuffer.wrap(path.repeat(2000).getBytes(StandardCharsets.UTF_8)), callback);
         });
         return true;
@@ -240,12 +240,12 @@ class MtlsServerTest {
         String path = "/caller-" + i;
         answers.put(path, client.sendAsync(TestNet.request(server.port(), path).build(), BodyHandlers.ofString()));
       }
-      answers.forEach((path, answer) -> assertThat(answer.join().body()).isEqualTo(path.repeat(2000)));
+      answers.forEach((path, response) -> assertThat(response.join().body()).isEqualTo(path.repeat(2000)));
     }
   }
 
   @Test
-  void manyRequestsThatAreGivenUpAtOnceCostTheOthersNothing() throws Exception {
+  void massCancellationDoesNotAffectOtherRequests() throws Exception {
     int callers = 512;
     CountDownLatch here = new CountDownLatch(callers + 1);
     CountDownLatch givenUp = new CountDownLatch(callers);
@@ -253,11 +253,11 @@ class MtlsServerTest {
     Handler stalled = new Handler.Abstract.NonBlocking() {
       @Override
       public boolean handle(Request request, Response response, Callback callback) {
-        Runnable answer = () -> response.write(true, ByteBuffer.wrap(new byte[]{'+'}), callback);
+        Runnable reply = () -> response.write(true, ByteBuffer.wrap(new byte[]{'+'}), callback);
         switch (Request.getPathInContext(request)) {
-          case "/" -> answer.run();
+          case "/" -> reply.run();
           case "/held" -> {
-            held.complete(answer);
+            held.complete(reply);
             here.countDown();
           }
           default -> {
@@ -271,7 +271,7 @@ class MtlsServerTest {
     };
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), stalled);
         HttpClient client = TestNet.client(pilot, HttpClient.Version.HTTP_2)) {
-      // One connection, on which all the others go.
+      // Opens the connection that the other requests share.
       get(client, server.port());
       CompletableFuture<HttpResponse<String>> other = client
           .sendAsync(TestNet.request(server.port(), "/held").timeout(TIMEOUT).build(), BodyHandlers.ofString());
@@ -297,7 +297,7 @@ class MtlsServerTest {
   }
 
   @Test
-  void aRequestUnderWayIsFinishedWhenTheServerCloses() throws Exception {
+  void closeCompletesInFlightRequest() throws Exception {
     CountDownLatch arrived = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
     Handler slow = new Handler.Abstract() {
@@ -312,19 +312,19 @@ class MtlsServerTest {
     try (HttpClient client = TestNet.client(pilot, HttpClient.Version.HTTP_1_1)) {
       MtlsServer server = MtlsServer.start(TestNet.settings(nexus), slow);
       int port = server.port();
-      CompletableFuture<HttpResponse<String>> answer = client.sendAsync(TestNet.request(port, "/").build(),
+      CompletableFuture<HttpResponse<String>> pending = client.sendAsync(TestNet.request(port, "/").build(),
           BodyHandlers.ofString());
       arrived.await();
       Thread closing = Thread.ofVirtual().start(server::close);
       go.countDown();
-      assertThat(answer.get().body()).isEqualTo("done");
+      assertThat(pending.get().body()).isEqualTo("done");
       closing.join();
       assertThatThrownBy(() -> get(client, port)).isInstanceOf(IOException.class);
     }
   }
 
   @Test
-  void aPortInUseIsNamed() throws Exception {
+  void portInUseErrorNamesAddress() throws Exception {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), new PeerEcho())) {
       InetSocketAddress taken = new InetSocketAddress("127.0.0.1", server.port());
       assertThatThrownBy(() -> MtlsServer.start(
@@ -337,7 +337,7 @@ class MtlsServerTest {
   }
 
   @Test
-  void aPlainServerAnswersButKnowsNobody() throws Exception {
+  void plainServerHasNoPeerIdentity() throws Exception {
     try (PlainServer server = PlainServer.start("health", TestNet.anyPort(), new PeerEcho());
         HttpClient client = HttpClient.newHttpClient()) {
       HttpResponse<String> response = client.send(
@@ -349,7 +349,7 @@ class MtlsServerTest {
   }
 
   @Test
-  void whatNoHandlerTakesIsAnsweredInWordsWithoutACause() throws Exception {
+  void unhandledErrorsDoNotExposeCause() throws Exception {
     Handler failing = new Handler.Abstract() {
       @Override
       public boolean handle(Request request, Response response, Callback callback) {
@@ -366,7 +366,7 @@ class MtlsServerTest {
     }
   }
 
-  /** Says how long the body was, read in one of the two ways. */
+  /** Responds with the body's length, read asynchronously or by blocking. */
   private static final class BodyLength extends Handler.Abstract.NonBlocking {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {

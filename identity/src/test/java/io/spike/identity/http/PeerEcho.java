@@ -9,7 +9,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Answers who called, and how old the connection is; 401 with the reason when the caller is not believed. */
+/** Responds with the caller's ID and the connection's age, or with 401 and the reason if authentication fails. */
 final class PeerEcho extends Handler.Abstract.NonBlocking {
 
   @Override

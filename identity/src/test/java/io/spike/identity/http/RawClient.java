@@ -7,7 +7,7 @@ import java.time.Instant;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** One TLS connection, requests written by hand: a test decides when it is opened, resumed and closed. */
+/** One TLS connection with hand-written requests, so that a test controls opening, resumption and closing. */
 final class RawClient implements AutoCloseable {
 
   private static final int TIMEOUT_MILLIS = 10_000;
@@ -21,7 +21,7 @@ final class RawClient implements AutoCloseable {
     socket.setSoTimeout(TIMEOUT_MILLIS);
   }
 
-  /** The whole answer to a GET, as text. */
+  /** Returns the raw response to a GET. */
   String get() throws IOException {
     socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     InputStream in = socket.getInputStream();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** SVIDs of two seconds, under load, through everything that is real: Workload API, client, server, one context each. */
+/** Rotates two-second SVIDs under load, with a real Workload API, client and server, and one TLS context each. */
 @Tag("faults")
 class RotationUnderLoadIT {
 
@@ -39,10 +39,10 @@ class RotationUnderLoadIT {
   @TempDir
   Path directory;
 
-  /** The client is never rebuilt: the server alone sees to it that no connection outlives a certificate. */
+  /** The client is never rebuilt: the server alone ensures that no connection outlives a certificate. */
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void noRequestFailsAndNoConnectionGrowsOld(HttpClient.Version version) throws Exception {
+  void requestsSucceedAndConnectionsStayWithinLifetime(HttpClient.Version version) throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", LIFE);
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
         DevSocket ofServer = api.listen(directory.resolve("s"), Registrations.everyone(TestNet.NEXUS));

@@ -10,7 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 
-/** What the tests of the servers share. */
+/** Shared identities, settings and clients for the server tests. */
 final class TestNet {
 
   static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
