@@ -19,11 +19,11 @@ class AskOthersIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Test
-  void thoseWhoAnswerAreHeardAndThoseWhoDoNotAreLeftOut(@TempDir Path directory) throws IOException {
+  void broadcastOmitsPeersThatFailToRespond(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String asker = cluster.leader();
       List<String> others = cluster.names().stream().filter(name -> !name.equals(asker)).toList();
-      assertThat(ask(cluster, asker)).describedAs("nobody is ready to answer").isEmpty();
+      assertThat(ask(cluster, asker)).describedAs("no peer has a handler yet").isEmpty();
       for (String other : others) {
         cluster.node(other).answerOthers(question -> (other + " heard " + text(question)).getBytes(
             StandardCharsets.UTF_8));
@@ -31,7 +31,7 @@ class AskOthersIT {
       assertThat(ask(cluster, asker)).containsExactlyInAnyOrder(others.get(0) + " heard hello",
           others.get(1) + " heard hello");
       cluster.node(others.get(0)).answerOthers(_ -> {
-        throw new IllegalArgumentException("not a question");
+        throw new IllegalArgumentException("malformed request");
       });
       assertThat(ask(cluster, asker)).containsExactly(others.get(1) + " heard hello");
       cluster.kill(others.get(1));
@@ -40,7 +40,7 @@ class AskOthersIT {
   }
 
   @Test
-  void aTaskIsDoneByTheOneNodeThatItIsFor(@TempDir Path directory) throws IOException {
+  void taskRunsOnAddressedNode(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String asker = cluster.leader();
       List<String> others = cluster.names().stream().filter(name -> !name.equals(asker)).toList();

@@ -28,10 +28,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One of Ratis' files is damaged while its node is down: its vote, its members, a closed segment of its log. Whatever the
- * damage, it is found and the file is named, so that the node is replaced with the leader's consent; or it makes no
- * difference: term, vote, members and every entry are what they were. (Of the open segment a power cut may take the end, as
- * {@link LogCheckTest} has it.) A failing seed is in the message; {@code -Dspike.damage.seed} begins with it.
+ * Damages one Ratis file while its node is down: the vote, the member list or a closed log segment. Either the damage
+ * is detected and the file is named, so that the node can be replaced with the leader's approval, or it is harmless:
+ * term, vote, members and all entries are unchanged. {@link LogCheckTest} covers a torn tail of the open segment.
+ *
+ * <p>A failure message includes the seed; rerun it with {@code -Dspike.damage.seed}.
  */
 @Tag("faults")
 class DamagedRaftFilesIT {
@@ -41,30 +42,28 @@ class DamagedRaftFilesIT {
   private static final int REQUESTS = 60;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** What may become of a file. */
   enum Damage {
-    /** Only its first half is there. */
+    /** Only the first half remains. */
     TRUNCATED {
       @Override
       byte[] of(byte[] file, Random random) {
         return Arrays.copyOf(file, file.length / 2);
       }
     },
-    /** Its last bytes are not there. */
+    /** The last bytes are missing. */
     CUT_SHORT {
       @Override
       byte[] of(byte[] file, Random random) {
         return Arrays.copyOf(file, file.length - 1 - random.nextInt(Math.min(60, file.length)));
       }
     },
-    /** It is there, with nothing in it. */
     EMPTY {
       @Override
       byte[] of(byte[] file, Random random) {
         return new byte[0];
       }
     },
-    /** A stretch of it never reached the disk. */
+    /** One range never reached the disk. */
     TORN {
       @Override
       byte[] of(byte[] file, Random random) {
@@ -74,7 +73,6 @@ class DamagedRaftFilesIT {
         return torn;
       }
     },
-    /** One bit turned. */
     BIT_FLIPPED {
       @Override
       byte[] of(byte[] file, Random random) {
@@ -83,7 +81,7 @@ class DamagedRaftFilesIT {
         return flipped;
       }
     },
-    /** A stretch of it is something else. */
+    /** One range holds random bytes. */
     OVERWRITTEN {
       @Override
       byte[] of(byte[] file, Random random) {
@@ -98,13 +96,13 @@ class DamagedRaftFilesIT {
 
     abstract byte[] of(byte[] file, Random random);
 
-    /** How often it can be done in different ways. */
+    /** The number of random variants to test. */
     int tries() {
       return this == TRUNCATED || this == EMPTY ? 1 : TRIES;
     }
   }
 
-  /** What a node that starts in a directory would take for the truth. */
+  /** The state that a node would load from a Raft directory. */
   private record Contents(MetaFiles.Vote vote, Map<Long, String> entries) {
 
     static Contents of(Path log, long last) throws IOException {
@@ -117,10 +115,12 @@ class DamagedRaftFilesIT {
     }
   }
 
-  /** @param purged whether what the log said of the members is behind a snapshot */
+  /**
+   * @param purged whether the membership entries were purged from the log by a snapshot
+   */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void damageIsFoundAndTheFileNamedOrMakesNoDifference(boolean purged, @TempDir Path directory) throws IOException {
+  void damageIsReportedOrHarmless(boolean purged, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory.resolve("cluster"),
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0).withSegmentBytes(64 << 10))) {
       String name = cluster.follower();
@@ -162,7 +162,7 @@ class DamagedRaftFilesIT {
               Contents after = Contents.of(log, last);
               assertThat(MetaFiles.sameMembers(MetaFiles.read(log).orElseThrow(), members)).as(what).isTrue();
               assertThat(after.entries()).as(what).isEqualTo(before.entries());
-              // A later term than the true one promises no less.
+              // A term later than the original is safe.
               assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote())).as(what)
                   .isTrue();
             }
@@ -174,7 +174,7 @@ class DamagedRaftFilesIT {
     }
   }
 
-  /** What has the node ask to be replaced; empty where it starts. */
+  /** The reason why the node would request replacement, or empty if it would start. */
   private static Optional<String> outcome(Path log, RaftPosition applied) throws IOException {
     Optional<String> damage = LogCheck.damage(log);
     if (damage.isPresent()) {
@@ -189,14 +189,14 @@ class DamagedRaftFilesIT {
   }
 
   @Test
-  void aNodeWhoseVoteTurnedIsReplacedAndLacksNothing(@TempDir Path directory) throws IOException {
+  void nodeWithCorruptVoteIsReplacedWithoutDataLoss(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       fill(cluster, name, 0);
       cluster.kill(name);
       Path meta = cluster.log(name).resolve("raft-meta");
       MetaFiles.Vote vote = MetaFiles.vote(meta).orElseThrow();
-      // As sound to look at as before, and a promise forgotten.
+      // The file is still well-formed, but the node has lost a vote.
       Files.writeString(meta, "term=" + (vote.term() - 1) + "\nvotedFor=" + vote.votedFor() + "\n");
       cluster.startHealing(name);
       cluster.awaitEqual(REQUESTS);
@@ -211,7 +211,7 @@ class DamagedRaftFilesIT {
 
   private static void fill(TestCluster cluster, String through, int from) {
     for (int i = from; i < from + REQUESTS; i++) {
-      // One by one, so that there are entries and segments enough.
+      // Sequential writes produce enough entries and segments.
       cluster.submit(through, "r" + i, 5_000).join();
     }
     cluster.awaitEqual(from + REQUESTS);
@@ -229,7 +229,7 @@ class DamagedRaftFilesIT {
     return target.resolve("current");
   }
 
-  /** All but the open segment. */
+  /** All files except the open segment. */
   private static List<String> files(Path log) throws IOException {
     try (Stream<Path> files = Files.list(log)) {
       return files.map(file -> file.getFileName().toString())

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FenceIT {
 
   @Test
-  void aFencedNodeEndsItsProcessAndDoesNotTakePartAgain(@TempDir Path directory) throws IOException {
+  void fencedNodeHaltsAndRefusesToRestart(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.node(name).fence("its state differs at entry 7");

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small replica in files: an append-only list of requests, each counted once however often it arrives. Its files are
- * never changed once a checkpoint links to them, as with a real store.
+ * A minimal file-based replica: an append-only list of deduplicated requests. As in the real store, a file never
+ * changes once a checkpoint links to it.
  */
 public final class FileReplica implements Replica {
 
@@ -37,7 +37,7 @@ public final class FileReplica implements Replica {
   private final Map<String, Integer> arrivals = new HashMap<>();
   private final List<Integer> batchSizes = new ArrayList<>();
   private RaftPosition applied = RaftPosition.NONE;
-  /** How many requests readers see: those up to {@code applied}. */
+  /** The number of requests that readers see: those up to {@code applied}. */
   private int visible;
   private long newestStamp;
   private int segment;
@@ -55,7 +55,7 @@ public final class FileReplica implements Replica {
     open();
   }
 
-  /** The files in {@code live}, for a node that heals itself; this replica cannot tell whether they are sound. */
+  /** The files in {@code live}, for a node that recovers on startup. This replica cannot verify them. */
   static ReplicaFiles<FileReplica> files(Path live) {
     return new ReplicaFiles<>() {
       @Override
@@ -75,12 +75,12 @@ public final class FileReplica implements Replica {
 
       @Override
       public void verify(Path checkpoint, Path scratch) {
-        // Nothing to hold against it.
+        // There is nothing to verify against.
       }
     };
   }
 
-  /** What a submitted request looks like: an id, padded to {@code size} bytes. */
+  /** Encodes a request: its ID, padded to {@code size} bytes. */
   static byte[] request(String id, int size) {
     StringBuilder text = new StringBuilder(id).append(' ');
     while (text.length() < size) {
@@ -196,7 +196,7 @@ public final class FileReplica implements Replica {
     beforeDecision = work;
   }
 
-  /** From now on this is done between telling what was decided and showing it to readers. */
+  /** Sets a hook that runs after a batch's outcome is reported and before readers can see it. */
   public void afterDecision(Runnable work) {
     afterDecision = work;
   }
@@ -268,7 +268,7 @@ public final class FileReplica implements Replica {
     }
   }
 
-  /** The ids applied so far, each once, in order. */
+  /** The distinct IDs applied so far, in order. */
   public List<String> requests() {
     lock.readLock().lock();
     try {
@@ -278,7 +278,7 @@ public final class FileReplica implements Replica {
     }
   }
 
-  /** How many different requests were applied; what readers of these tests read. */
+  /** The number of distinct requests applied, which is the value that test readers read. */
   public int size() {
     lock.readLock().lock();
     try {
@@ -288,7 +288,7 @@ public final class FileReplica implements Replica {
     }
   }
 
-  /** How often the request came through the log. */
+  /** How many times the request appeared in the log. */
   int arrivals(String id) {
     lock.readLock().lock();
     try {
@@ -298,7 +298,7 @@ public final class FileReplica implements Replica {
     }
   }
 
-  /** Sizes of the batches applied since this object was made. */
+  /** The sizes of the batches that this instance has applied. */
   List<Integer> batchSizes() {
     lock.readLock().lock();
     try {
@@ -308,7 +308,7 @@ public final class FileReplica implements Replica {
     }
   }
 
-  /** The largest stamp of all batches applied, nanoseconds since 1970. */
+  /** The latest timestamp of all applied batches, in nanoseconds since the epoch. */
   public long newestStamp() {
     lock.readLock().lock();
     try {
@@ -318,7 +318,7 @@ public final class FileReplica implements Replica {
     }
   }
 
-  /** How often a checkpoint took this replica's place. */
+  /** How many times a checkpoint replaced this replica's contents. */
   public int replacements() {
     return replacements;
   }
@@ -327,23 +327,22 @@ public final class FileReplica implements Replica {
     return closed;
   }
 
-  /** What a test has done in {@link #prepareCopy}. */
+  /** A hook that runs in {@link #prepareCopy}. */
   @FunctionalInterface
   public interface Preparation {
     void run() throws IOException;
   }
 
-  /** From now on this is all that preparing a checkpoint does. */
   public void prepareBy(Preparation work) {
     preparation = work;
   }
 
-  /** What was done for checkpoints since this object was made, with the names of the threads. */
+  /** The checkpoint steps that this instance has run, with their thread names. */
   public List<String> checkpointSteps() {
     return List.copyOf(checkpointSteps);
   }
 
-  /** Whoever asks or changes this replica waits until the result is closed, as if the process were stopped. */
+  /** Blocks all reads and writes until the result is closed, as if the process were paused. */
   Frozen freeze() throws InterruptedException {
     CountDownLatch thawed = new CountDownLatch(1);
     CountDownLatch held = new CountDownLatch(1);
@@ -362,13 +361,13 @@ public final class FileReplica implements Replica {
     return thawed::countDown;
   }
 
-  /** Ends when closed. */
+  /** Closing it resumes the replica. */
   interface Frozen extends AutoCloseable {
     @Override
     void close();
   }
 
-  /** From now on this replica cannot apply. */
+  /** Makes every later apply throw {@code cause}. */
   void breakWith(RuntimeException cause) {
     fault = cause;
   }

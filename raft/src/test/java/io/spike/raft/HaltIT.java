@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HaltIT {
 
   @Test
-  void aReplicaThatThrowsEndsItsProcessAndNoOther(@TempDir Path directory) throws IOException {
+  void applyFailureHaltsOnlyThatNode(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.replica(name).breakWith(new IllegalStateException("head and entry disagree"));
@@ -33,7 +33,7 @@ class HaltIT {
   }
 
   @Test
-  void aLeaderWhoseReplicaThrowsNeverAcknowledges(@TempDir Path directory) throws IOException {
+  void leaderWithApplyFailureNeverAcknowledges(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.leader();
       cluster.replica(name).breakWith(new IllegalStateException("no such head"));
@@ -46,13 +46,13 @@ class HaltIT {
   }
 
   @Test
-  void aLogThatCannotBeWrittenEndsTheProcess(@TempDir Path directory) throws IOException {
+  void logWriteFailureHaltsNode(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, settings -> settings.withSegmentBytes(64 << 10))) {
       String name = cluster.follower();
       // One rename, because a recursive delete races with the files that the running node creates.
       Files.move(directory.resolve(name).resolve("raft").resolve(cluster.settings(name).groupId().toString()),
           directory.resolve("lost"));
-      // Sooner or later Ratis needs a new file in the directory that is gone.
+      // Ratis eventually needs a new file in the missing directory.
       for (int i = 0; i < 100; i++) {
         cluster.submit(cluster.leader(), "r" + i, 3000).join();
       }
@@ -62,18 +62,18 @@ class HaltIT {
   }
 
   @Test
-  void aRatisThatClosesByItselfEndsTheProcess(@TempDir Path directory) throws IOException {
+  void unexpectedRatisShutdownHaltsNode(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.node(name).ratis().close();
-      // The others are asked first whether they have removed it.
+      // The node first checks with its peers whether it was removed.
       Awaitility.await().until(() -> !cluster.halts().isEmpty());
       assertThat(cluster.halts()).first().asString().startsWith(name).contains("shut down");
     }
   }
 
   @Test
-  void closingWhileRatisShutsDownDoesNotReportAStoreFailure(@TempDir Path directory) throws Exception {
+  void closeDuringRatisShutdownReportsNoStoreFailure(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       String name = cluster.follower();

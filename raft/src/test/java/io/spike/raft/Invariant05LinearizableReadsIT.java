@@ -16,40 +16,42 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A leader loses the group while a successor writes, round after round ({@code spike.reads.rounds}), under readers on all
- * nodes. Readers that ask Ratis, or nobody, read along: the test is worth nothing where it does not see them fail. The
- * nightly run has rounds enough for both.
+ * The leader repeatedly loses leadership ({@code spike.reads.rounds} times) while its successor writes and all nodes
+ * serve reads. Local reads and Ratis' own reads run as controls: the test is only meaningful if it sees them return
+ * stale data. The nightly run has enough rounds for both.
  */
 @Tag("faults")
 class Invariant05LinearizableReadsIT {
 
   private static final int ROUNDS = Integer.getInteger("spike.reads.rounds", 2);
-  /** So many rounds show Ratis' reads failing for certain; three do so nearly always. */
+  /** This many rounds reliably expose a stale Ratis read; three almost always do. */
   private static final int ENOUGH = 10;
   private static final int WRITES = 30;
-  /** Ratis' reads fail where nothing was committed since the last of them. */
+  /** Ratis' reads go stale only if nothing was committed since the previous one. */
   private static final Duration IDLE = Duration.ofMillis(700);
 
-  /** How a leader loses the group. */
+  /** How the leader loses leadership. */
   enum Loss {
-    /** Its cables carry nothing; what was sent meanwhile arrives when they are back. */
+    /** Its links stall. Data sent in the meantime arrives when they are restored. */
     CUT_OFF,
-    /** The same, and it stands still besides, in the middle of whatever it does. */
+    /** It is partitioned, and its replica is paused as well. */
     PAUSED,
-    /** Its connections end and are refused, though it lives: the others take it for dead and do not wait for the timeout. */
+    /**
+     * Its connections are closed and refused while it still runs, so its peers elect without waiting for the timeout.
+     */
     REJECTED,
-    /** It hands over. */
+    /** It transfers leadership. */
     DEPOSED,
-    /** Its process is killed, and another in its place at once, so that nobody is ever refused. */
+    /** It is killed and restarted immediately, so no connection is refused. */
     RESTARTED,
-    /** Not at all, though all connections to it and from it end: it leads on. */
+    /** All its connections are reset, but it remains the leader. */
     RESET
   }
 
   @ParameterizedTest
   @EnumSource
-  void noReadThatPromisesToBeCurrentIsStale(Loss loss, @TempDir Path directory) throws Exception {
-    // Where the timeout is to be anticipated, it must not come first on a busy machine.
+  void linearizableReadsAreNeverStale(Loss loss, @TempDir Path directory) throws Exception {
+    // Tests of early elections need a timeout that does not fire first on a busy machine.
     Duration timeout = Duration.ofMillis(loss == Loss.REJECTED || loss == Loss.RESET ? 3000 : 500);
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withElection(timeout, timeout.multipliedBy(2)))) {
@@ -62,20 +64,20 @@ class Invariant05LinearizableReadsIT {
       for (Way way : Way.values()) {
         System.out.println("a leader " + loss + ", " + ROUNDS + " rounds, " + way + ": " + readers.of(way));
       }
-      assertThat(readers.of(Way.CONFIRMED).stale.sum()).as("stale by confirmed rounds").isZero();
-      assertThat(readers.of(Way.AT_LEAST).stale.sum()).as("stale at least at a position").isZero();
+      assertThat(readers.of(Way.CONFIRMED).stale.sum()).as("stale quorum-confirmed reads").isZero();
+      assertThat(readers.of(Way.AT_LEAST).stale.sum()).as("stale at-least reads").isZero();
       int elections = cluster.names().stream().mapToInt(name -> cluster.node(name).leaderWatch().elections()).sum();
       if (loss == Loss.REJECTED) {
-        assertThat(elections).as("elections that did not wait").isGreaterThanOrEqualTo(ROUNDS);
+        assertThat(elections).as("early elections").isGreaterThanOrEqualTo(ROUNDS);
       }
       if (loss == Loss.RESET) {
-        assertThat(elections).as("elections although the leader lives").isZero();
+        assertThat(elections).as("early elections while the leader is alive").isZero();
       }
       assertThat(readers.of(Way.CONFIRMED).answered.sum()).isGreaterThan(10L * ROUNDS);
       assertThat(readers.of(Way.AT_LEAST).answered.sum()).isGreaterThan(10L * ROUNDS);
-      assertThat(readers.of(Way.LOCAL).stale.sum()).as("stale where nothing is promised").isPositive();
+      assertThat(readers.of(Way.LOCAL).stale.sum()).as("stale local reads").isPositive();
       if (loss == Loss.CUT_OFF && ROUNDS >= ENOUGH) {
-        assertThat(readers.of(Way.RATIS).stale.sum()).as("stale by Ratis' own reads").isPositive();
+        assertThat(readers.of(Way.RATIS).stale.sum()).as("stale Ratis reads").isPositive();
       }
       assertThat(cluster.halts()).isEmpty();
     }
@@ -102,7 +104,7 @@ class Invariant05LinearizableReadsIT {
         cluster.link(old, other).reset();
       });
     }
-    // Closed whatever happens: who reads there waits for it, and whoever closes the readers waits for them.
+    // Always unfreeze: readers block on the replica, and closing the readers waits for them.
     try (FileReplica.Frozen _ = loss == Loss.PAUSED ? cluster.replica(old).freeze() : () -> {}) {
       String successor = loss == Loss.RESTARTED || loss == Loss.RESET ? cluster.leader() : cluster.leaderAmong(others);
       for (int i = 0; i < WRITES; i++) {

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A node that was away gets a snapshot from the leader, which has purged its log. Then the leader is lost, and the one other node,
- * which has the whole log and needs nobody to install anything, can commit only with the node that was installing.
+ * A lagging node installs a snapshot from a leader that has purged its log. The leader then fails, and the third node,
+ * which has the full log, can commit only with the installing node.
  */
 @Tag("faults")
 class LeaderLostDuringInstallIT {
@@ -30,7 +30,7 @@ class LeaderLostDuringInstallIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final int WRITES = 500;
 
-  /** How far the install has come when the leader is lost. */
+  /** The progress of the installation when the leader fails. */
   enum Step {
     ASKED, HALF_FETCHED, FETCHED, TAKEN_OVER
   }
@@ -43,7 +43,7 @@ class LeaderLostDuringInstallIT {
 
   @ParameterizedTest
   @EnumSource(Step.class)
-  void theOtherTwoGoOnWhereverTheInstallWas(Step step, @TempDir Path directory) throws IOException {
+  void quorumSurvivesLeaderLossAtAnyInstallStep(Step step, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), LeaderLostDuringInstallIT::tune)) {
       cluster.startAll();
       lead(cluster, "node-1");
@@ -61,7 +61,7 @@ class LeaderLostDuringInstallIT {
       cluster.start("node-3");
       await(() -> cluster.node("node-3").status().installing());
       if (step == Step.FETCHED) {
-        // Asks no more, but may be asked.
+        // The node can still send requests, but receives none.
         cluster.link("node-1", "node-3").cut();
         cluster.link("node-2", "node-3").cut();
       }
@@ -75,7 +75,7 @@ class LeaderLostDuringInstallIT {
       assertThat(cluster.replica("node-3").replacements() > 0).isEqualTo(step == Step.TAKEN_OVER);
 
       cluster.kill("node-1");
-      // What it has sent is lost with it.
+      // Drop the data that the leader had in flight.
       cluster.link("node-1", "node-3").reset();
       cluster.heal();
       assertThat(cluster.submit("node-2", "after", 30)).succeedsWithin(TIMEOUT);
@@ -86,14 +86,14 @@ class LeaderLostDuringInstallIT {
   }
 
   @Test
-  void aNodeThatMissedExactlyWhatTheLeaderStillHasGetsIt(@TempDir Path directory) throws IOException {
+  void nodeAtPurgeBoundaryCatchesUpWithoutSnapshot(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
       String away = cluster.leader();
       write(cluster, away);
       cluster.awaitEqual(WRITES);
       cluster.kill(away);
-      // The next leader begins a new file of the log, and with this snapshot drops those before.
+      // The next leader starts a new log file, and this snapshot purges the earlier ones.
       String leader = cluster.leader();
       cluster.write(leader, "missed");
       for (String name : cluster.running()) {
@@ -106,7 +106,7 @@ class LeaderLostDuringInstallIT {
   }
 
   @Test
-  void aLeaderThatNeedsTheLaggingNodeForAQuorumBringsItUpToDate(@TempDir Path directory) throws IOException {
+  void leaderCatchesUpNodeNeededForQuorum(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
       lead(cluster, "node-1");

@@ -21,7 +21,9 @@ class LogGrowthIT {
 
   private static final long EVERY_BYTES = 256 << 10;
   private static final long SEGMENT_BYTES = 64 << 10;
-  /** What may lie behind the newest snapshot, half a segment before it, and the one that is open, written ahead. */
+  /**
+   * Allows for the entries after the latest snapshot, a partial segment before it, and the preallocated open segment.
+   */
   private static final long BOUND = EVERY_BYTES + 4 * SEGMENT_BYTES;
   private static final int SHORT = 2_000;
   private static final int LONG = 8_000;
@@ -29,7 +31,7 @@ class LogGrowthIT {
   private static final int IN_FLIGHT = 256;
 
   @Test
-  void whatIsOnDiskForTheRaftLogIsBoundedHoweverMuchIsWritten(@TempDir Path directory) throws IOException {
+  void raftLogSizeStaysBounded(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(EVERY_BYTES, 1_000_000, 0).withSegmentBytes(SEGMENT_BYTES))) {
       write(cluster, 0, SHORT);
@@ -52,7 +54,7 @@ class LogGrowthIT {
     underWay.forEach(CompletableFuture::join);
   }
 
-  /** Snapshots are looked after once a second, so the bound holds a little after the last write. */
+  /** The snapshot check runs once a second, so the bound holds only shortly after the last write. */
   private static void awaitBounded(TestCluster cluster, Path directory, int written) {
     cluster.awaitEqual(written);
     for (String name : cluster.names()) {
@@ -74,7 +76,7 @@ class LogGrowthIT {
         }
         return sum;
       } catch (NoSuchFileException _) {
-        // Ratis purges in the background, and renames the segment it closes: the directory is read anew.
+        // Ratis purges and renames segments in the background, so list the directory again.
       }
     }
   }

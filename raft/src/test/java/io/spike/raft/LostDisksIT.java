@@ -66,7 +66,7 @@ class LostDisksIT {
     }
   }
 
-  /** Does what a server does when its node gives way. */
+  /** Restarts the node, as a server does when its node yields to another history. */
   private Future<RaftNode> restartAfterGivingWay(String name) throws Exception {
     assertThat(cluster.node(name).gaveWay().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .contains("holds the cluster's data");
@@ -84,7 +84,7 @@ class LostDisksIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void emptyMajorityGivesWayToTheSurvivor(boolean survivorFromOlderVersion) throws Exception {
+  void emptyMajorityYieldsToSurvivor(boolean survivorFromOlderVersion) throws Exception {
     loseDisks("node-1", "node-2");
     if (survivorFromOlderVersion) {
       // An older version has no history file, and its store can be empty after a crash.
@@ -112,7 +112,7 @@ class LostDisksIT {
   }
 
   @Test
-  void emptyNodeDoesNotElectAMemberThatMissedAWrite() throws Exception {
+  void emptyNodeDoesNotElectLaggingMember() throws Exception {
     cluster.kill("node-3");
     cluster.write(cluster.leader(), "without node-3");
     loseDisks("node-1");
@@ -130,7 +130,7 @@ class LostDisksIT {
   }
 
   @Test
-  void replacedNodeThatLosesItsDiskAgainRejoins() throws Exception {
+  void replacedNodeRejoinsAfterSecondDiskLoss() throws Exception {
     cluster.kill("node-1");
     FileTrees.delete(directory.resolve("node-1"));
     cluster.startHealing("node-1");
@@ -153,7 +153,7 @@ class LostDisksIT {
   }
 
   @Test
-  void historiesWithDataBothKeepIt() throws Exception {
+  void conflictingHistoriesBothKeepTheirData() throws Exception {
     loseDisks("node-1", "node-2");
     formSecondGroup();
     cluster.write(cluster.leader(), "in the second group");

@@ -35,7 +35,9 @@ class MembershipIT {
     return cluster.node(through).order(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
   }
 
-  /** Each of them must have it in its log that the change has ended: until then a majority of those before is needed, too. */
+  /**
+   * Waits until every member has logged the end of the change. Until then, a majority of the old voters is also needed.
+   */
   private static void await(TestCluster cluster, String... members) {
     Awaitility.await().atMost(TIMEOUT).until(() -> Stream.of(members).map(cluster::node)
         .allMatch(node -> node.members().equals(Set.of(members)) && node.voters().previous().isEmpty()));
@@ -48,7 +50,7 @@ class MembershipIT {
   }
 
   @Test
-  void fromOneNodeToThreeAndBackUnderLoad(@TempDir Path directory) throws Exception {
+  void clusterGrowsAndShrinksUnderLoad(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.found("node-1");
       cluster.startHealing("node-1");
@@ -68,7 +70,7 @@ class MembershipIT {
       await(cluster, "node-1", "node-2", "node-3");
       assertThat(order(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is already a member");
 
-      // Whoever leads may leave, too: another one leads first.
+      // The leader can be removed too; it transfers leadership first.
       String leader = cluster.leader();
       String left = leader.equals("node-1") ? "node-3" : leader;
       assertThat(order(cluster, "node-1", MembershipRequest.Kind.REMOVE, left)).isEmpty();
@@ -84,7 +86,7 @@ class MembershipIT {
   }
 
   @Test
-  void aNodeThatLostItsDirectoryComesBackByItself(@TempDir Path directory) throws IOException {
+  void nodeRejoinsAfterLosingItsDirectory(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
@@ -100,7 +102,7 @@ class MembershipIT {
   }
 
   @Test
-  void othersFindANodeThatBeganAnewElsewhereAlsoAfterTheirOwnRestart(@TempDir Path directory) throws IOException {
+  void replacedNodeAddressSurvivesPeerRestarts(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
@@ -125,9 +127,9 @@ class MembershipIT {
     }
   }
 
-  /** The machine that it was on before boots again, with the directory of then. */
+  /** The node's previous machine boots again with its old directory. */
   @Test
-  void anOldCopyOfAReplacedNodeDoesNotTakeTheAddressOfItsSuccessor(@TempDir Path directory) throws IOException {
+  void oldGenerationCannotOverrideSuccessorAddress(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
@@ -151,7 +153,7 @@ class MembershipIT {
   }
 
   @Test
-  void nodesMoveWithoutAnybodysSettingsKnowing(@TempDir Path directory) throws IOException {
+  void nodeChangesAddressWithoutPeerReconfiguration(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.kill(name);
@@ -159,12 +161,12 @@ class MembershipIT {
       cluster.write(cluster.leader(), "while it moves");
       cluster.startHealing(name);
       cluster.awaitEqual(1);
-      // The others reach it, too: it can lead.
+      // The node can lead, so its peers reach it too.
       cluster.node(cluster.leader()).transferLeadership(name, TIMEOUT).join();
       assertThat(cluster.write(name, "as leader")).isEqualTo(2);
       cluster.awaitEqual(2);
 
-      // Where it was at first, others do not look for it any more either.
+      // Moving back works too, although the peers no longer use the original address.
       cluster.kill(name);
       cluster.moveTo(name, first);
       cluster.startHealing(name);
@@ -174,9 +176,9 @@ class MembershipIT {
     }
   }
 
-  /** Its settings name nobody else; whoever joined it is in its Raft files, which it gives up, or lost. */
+  /** The founder's settings list no peers. They appear only in its Raft files, which it discards or loses. */
   @Test
-  void aNodeThatBeganAloneIsReplacedByThoseThatJoinedIt(@TempDir Path directory) throws IOException {
+  void foundingNodeIsReplacedByLaterMembers(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.found("node-1");
       cluster.startHealing("node-1");
@@ -203,9 +205,9 @@ class MembershipIT {
     }
   }
 
-  /** As after a restore into one node, beside machines of the old group that boot again. */
+  /** Simulates a restore into one node while machines of the old group boot again. */
   @Test
-  void singleNodeWithDataStopsServingOnlyForAnotherHistoryWithALeader(@TempDir Path directory) throws IOException {
+  void singleNodeStopsServingOnlyIfOtherHistoryHasLeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.found("node-1");
       cluster.startHealing("node-1");
@@ -233,7 +235,7 @@ class MembershipIT {
 
   /** The others' settings name the single node, but it was down when they started. */
   @Test
-  void singleNodeKeepsItsDataWhenOthersFoundedAGroupWhileItWasDown(@TempDir Path directory) throws IOException {
+  void singleNodeKeepsDataWhenPeersFormSeparateGroup(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutCables()) {
       cluster.found("node-1");
       cluster.startHealing("node-1");

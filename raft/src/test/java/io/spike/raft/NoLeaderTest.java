@@ -31,7 +31,7 @@ class NoLeaderTest {
 
   private static final RaftPeerId OTHER = RaftPeerId.valueOf("b");
 
-  /** A node that has nothing to do. */
+  /** Ignores all events. */
   private static final class Idle implements ReplicaStateMachine.Events {
     @Override
     public void applied() {}
@@ -63,7 +63,7 @@ class NoLeaderTest {
   }
 
   @Test
-  void thatNobodyLeadsIsSaidOnceHoweverOftenItIsFound(@TempDir Path directory) throws IOException {
+  void missingLeaderIsLoggedOncePerOutage(@TempDir Path directory) throws IOException {
     Logger logger = (Logger) LoggerFactory.getLogger(ReplicaStateMachine.class);
     ListAppender<ILoggingEvent> said = new ListAppender<>();
     said.start();
@@ -80,7 +80,7 @@ class NoLeaderTest {
 
       machine.notifyLeaderChanged(RaftGroupMemberId.valueOf(OTHER, RaftGroupId.randomId()), OTHER);
       machine.notifyExtendedNoLeader(RoleInfoProto.getDefaultInstance());
-      assertThat(warnings(said)).as("and again when it is lost again").hasSize(2);
+      assertThat(warnings(said)).as("after a second outage").hasSize(2);
       machine.close();
     } finally {
       logger.detachAppender(said);

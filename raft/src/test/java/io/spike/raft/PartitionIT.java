@@ -19,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 class PartitionIT {
 
   @Test
-  void aWriteOnACutOffLeaderEndsUpOnceWhenTheCableIsBack(@TempDir Path directory) throws IOException {
+  void writeOnPartitionedLeaderAppliesOnceAfterHealing(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String old = cluster.leader();
       List<String> others = cluster.names().stream().filter(name -> !name.equals(old)).toList();
-      // A node that is cut off before the group's first write gives way instead of catching up.
+      // A node that is partitioned before the group's first write yields instead of catching up.
       cluster.write(old, "before");
       cluster.isolate(old);
       CompletableFuture<byte[]> write = cluster.submit(old, "patient", 20);
@@ -36,7 +36,7 @@ class PartitionIT {
   }
 
   @Test
-  void aProposalOnItsWayToALeaderThatFellSilentGoesToTheSuccessorAsSoonAsThatIsKnown(@TempDir Path directory)
+  void forwardedProposalMovesToNewLeaderImmediately(@TempDir Path directory)
       throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String old = cluster.leader();
@@ -52,8 +52,8 @@ class PartitionIT {
   }
 
   @Test
-  void withoutItsFollowersALeaderRefusesReadsSoon(@TempDir Path directory) throws IOException {
-    // It goes on leading in its own eyes for longer than a round of questions takes.
+  void isolatedLeaderRejectsReadsPromptly(@TempDir Path directory) throws IOException {
+    // The election timeout keeps it in the leader role for longer than a quorum round takes.
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withElection(Duration.ofSeconds(5), Duration.ofSeconds(10)))) {
       String leader = cluster.leader();

@@ -23,27 +23,27 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Readers on every node of a cluster, in every way there is, without pause. A read is stale that does not show all that
- * was acknowledged, through any node, before it began.
+ * Reads continuously on every node, in every mode. A read is stale if it misses a write that any node acknowledged
+ * before the read began.
  */
 final class Readers implements AutoCloseable {
 
-  /** How the replica is asked; the first two promise never to be stale. */
+  /** The read mode. The first two must never be stale. */
   enum Way {
-    /** By a confirmed round, on the leader or through its position. */
+    /** After a quorum round, on the leader or by waiting for the leader's position. */
     CONFIRMED,
-    /** Once the replica stands where the last acknowledged write was. */
+    /** After the replica has applied the last acknowledged write. */
     AT_LEAST,
-    /** As it is. */
+    /** Without waiting. */
     LOCAL,
     /** Through Ratis' own linearizable reads. */
     RATIS
   }
 
-  /** What was acknowledged: so many requests, the last at this Raft index. */
+  /** The number of acknowledged requests, and the Raft index of the last one. */
   record Acknowledged(int size, long index) {}
 
-  /** What came of the reads of one way on one node. */
+  /** The results of the reads in one mode. */
   static final class Count {
     final LongAdder answered = new LongAdder();
     final LongAdder refused = new LongAdder();
@@ -51,7 +51,7 @@ final class Readers implements AutoCloseable {
 
     @Override
     public String toString() {
-      return stale + " stale of " + answered + " answered, " + refused + " refused";
+      return stale + " stale of " + answered + " served, " + refused + " rejected";
     }
   }
 
@@ -75,10 +75,10 @@ final class Readers implements AutoCloseable {
     }
   }
 
-  /** Acknowledges one more write; one thread. */
+  /** Writes and records the acknowledgement. Not thread-safe. */
   void write(String through, String id) {
     int size = cluster.write(through, id);
-    // Another node may lead by now: what was acknowledged is at or below this index once this node has it, too.
+    // The leader may have changed. Once this node has the write, its applied index is an upper bound for it.
     org.awaitility.Awaitility.await().atMost(java.time.Duration.ofSeconds(30)).pollInterval(1, TimeUnit.MILLISECONDS)
         .until(() -> cluster.replica(through).size() >= size);
     floor = new Acknowledged(Math.max(floor.size, size), cluster.node(through).status().applied());
@@ -125,7 +125,7 @@ final class Readers implements AutoCloseable {
     }
     int seen = replica.size();
     if (cluster.node(node) != asked || cluster.replica(node) != replica) {
-      throw new NoSuchElementException("node " + node + " was started anew meanwhile");
+      throw new NoSuchElementException("node " + node + " restarted during the read");
     }
     return seen;
   }
@@ -142,7 +142,7 @@ final class Readers implements AutoCloseable {
     }
   }
 
-  /** Waits until {@code way} has answered once more on some node, for a read that began after this call. */
+  /** Waits until a read in this mode that began after this call has completed on some node. */
   void awaitAnswer(Way way) {
     long before = of(way).answered.sum();
     org.awaitility.Awaitility.await().atMost(java.time.Duration.ofSeconds(30))

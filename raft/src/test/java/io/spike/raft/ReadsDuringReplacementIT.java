@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A node is replaced while readers read on all nodes, and in the midst of it the leader loses the group, round after round
- * ({@code spike.reads.rounds}).
+ * The leader loses leadership during a node replacement while all nodes serve reads, repeated {@code
+ * spike.reads.rounds} times.
  */
 @Tag("faults")
 class ReadsDuringReplacementIT {
@@ -29,19 +29,19 @@ class ReadsDuringReplacementIT {
   private static final int WRITES = 30;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  /** When the leader loses the group, and how. */
+  /** When and how the leader loses leadership. */
   enum Loss {
-    /** From when two sets of voters count it tries to hand over; Ratis lets it once there is one set again. */
+    /** It attempts a transfer from the start of joint consensus. Ratis allows it once the change has ended. */
     DEPOSED,
-    /** As soon as all know the new voters nobody hears it any more. */
+    /** It is partitioned as soon as all nodes know the new voters. */
     CUT_OFF,
-    /** The same, and it stands still besides, in the middle of whatever it does, until others hear it again. */
+    /** It is partitioned, and its replica is paused until the partition ends. */
     PAUSED
   }
 
   @ParameterizedTest
   @EnumSource
-  void noReadThatPromisesToBeCurrentIsStale(Loss loss, @TempDir Path directory) throws Exception {
+  void linearizableReadsAreNeverStale(Loss loss, @TempDir Path directory) throws Exception {
     int joint = 0;
     try (TestCluster cluster = TestCluster.started(directory);
         ExecutorService background = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -55,15 +55,15 @@ class ReadsDuringReplacementIT {
         System.out.println("a replacement, the leader " + loss + ", " + ROUNDS + " rounds, " + joint
             + " of them with two sets of voters, " + way + ": " + readers.of(way));
       }
-      assertThat(readers.of(Way.CONFIRMED).stale.sum()).as("stale by confirmed rounds").isZero();
-      assertThat(readers.of(Way.AT_LEAST).stale.sum()).as("stale at least at a position").isZero();
+      assertThat(readers.of(Way.CONFIRMED).stale.sum()).as("stale quorum-confirmed reads").isZero();
+      assertThat(readers.of(Way.AT_LEAST).stale.sum()).as("stale at-least reads").isZero();
       assertThat(readers.of(Way.CONFIRMED).answered.sum()).isGreaterThan(10L * ROUNDS);
-      assertThat(readers.of(Way.LOCAL).stale.sum()).as("stale where nothing is promised").isPositive();
+      assertThat(readers.of(Way.LOCAL).stale.sum()).as("stale local reads").isPositive();
       assertThat(cluster.halts()).hasSize(ROUNDS).allMatch(halt -> halt.contains("is fenced"));
     }
   }
 
-  /** Whether the leader lost the group while there were two sets of voters. */
+  /** Returns whether leadership was lost during joint consensus. */
   private static boolean lose(TestCluster cluster, Readers readers, ExecutorService background, Loss loss, int round)
       throws Exception {
     String old = cluster.leader();
@@ -77,7 +77,7 @@ class ReadsDuringReplacementIT {
     Future<RaftNode> start = background.submit(() -> cluster.startHealing(replaced));
     boolean joint = awaitChange(cluster, old, before, start);
     switch (loss) {
-      // On a busy machine it may have lost the group by itself.
+      // On a busy machine it may already have lost leadership.
       case DEPOSED -> Awaitility.await().atMost(TIMEOUT)
           .until(() -> !cluster.node(old).status().ready()
               || cluster.node(old).transferLeadership(third, Duration.ofSeconds(5))
@@ -90,7 +90,7 @@ class ReadsDuringReplacementIT {
       }
     }
     start.get();
-    // Closed whatever happens: who reads there waits for it, and whoever closes the readers waits for them.
+    // Always unfreeze: readers block on the replica, and closing the readers waits for them.
     try (FileReplica.Frozen _ = loss == Loss.PAUSED ? cluster.replica(old).freeze() : () -> {}) {
       String successor = cluster.leaderAmong(others);
       for (int i = 0; i < WRITES; i++) {
@@ -107,7 +107,7 @@ class ReadsDuringReplacementIT {
     return joint;
   }
 
-  /** Looks without pause, since two sets of voters are there for an instant only; whether they were seen. */
+  /** Returns whether joint consensus was observed. Polls rapidly, because that state is brief. */
   private static boolean awaitChange(TestCluster cluster, String leader, String before, Future<RaftNode> start)
       throws Exception {
     long limit = System.nanoTime() + TIMEOUT.toNanos();
@@ -117,7 +117,7 @@ class ReadsDuringReplacementIT {
         return !voters.previous().isEmpty();
       }
       if (start.isDone()) {
-        // Where it failed, that is what there is to say.
+        // Propagate a startup failure.
         start.get();
       }
       assertThat(System.nanoTime()).as(() -> "the replacement of " + before + ", " + told(cluster)).isLessThan(limit);

@@ -47,12 +47,12 @@ class RealStoreIT {
   }
 
   @Test
-  void theStoreIsInstalledOnAnEmptyNodeAndSurvivesARestart(@TempDir Path directory) throws IOException {
+  void storeInstallsOnEmptyNodeAndSurvivesRestart(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1),
         settings -> settings.withSnapshots(1 << 30, 1000, 0).withSegmentBytes(64 << 10))) {
       try (Running first = start(cluster, directory, "node-1"); Running second = start(cluster, directory, "node-2")) {
         try (Running third = start(cluster, directory, "node-3")) {
-          // Without having joined the group, it would give way instead of installing a snapshot.
+          // Without having joined the group, it would yield instead of installing a snapshot.
           third.node().confirmRead(TestCluster.soon()).join();
         }
         fill(first.node(), 500);

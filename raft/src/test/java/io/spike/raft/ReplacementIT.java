@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose Raft files must not be trusted comes back as another generation, with the leader's consent. */
+/** A node with untrustworthy Raft files rejoins as a new generation, with the leader's approval. */
 @Tag("faults")
 class ReplacementIT {
 
@@ -66,7 +66,7 @@ class ReplacementIT {
   }
 
   @Test
-  void aNodeWithARottenRaftLogIsReplacedWhileTheOthersWriteAndLacksNothing(@TempDir Path directory)
+  void nodeWithCorruptLogIsReplacedUnderLoad(@TempDir Path directory)
       throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, ReplacementIT::small)) {
       String name = cluster.follower();
@@ -97,8 +97,8 @@ class ReplacementIT {
       assertThat(given(directory, name, "store.replaced")).isDirectory();
       assertThat(given(directory, name, "raft/owner")).content().contains("node " + name + "\ngeneration 1\n");
 
-      // The new one has a vote: with it and one other, the group goes on. Between two sets of voters nobody steps down, so
-      // that a hand-over waits.
+      // The new generation votes, so it forms a quorum with one other node. A leadership transfer must wait until joint
+      // consensus has ended.
       Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(leader).voters().current().contains(name + ".1"));
       cluster.node(leader).transferLeadership(name, TIMEOUT).join();
       assertThat(cluster.leader()).isEqualTo(name);
@@ -117,7 +117,7 @@ class ReplacementIT {
   }
 
   @Test
-  void aFencedNodeIsReplacedAgainAndAgain(@TempDir Path directory) throws IOException {
+  void fencedNodeCanBeReplacedRepeatedly(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       for (int generation = 1; generation <= 2; generation++) {
@@ -138,7 +138,7 @@ class ReplacementIT {
   }
 
   @Test
-  void withoutAHealthyMajorityOfOthersItWaitsAndTouchesNothing(@TempDir Path directory) throws Exception {
+  void replacementWaitsForHealthyMajority(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory);
         ExecutorService background = Executors.newVirtualThreadPerTaskExecutor()) {
       String name = cluster.follower();
@@ -153,7 +153,7 @@ class ReplacementIT {
       var start = background.submit(() -> cluster.startHealing(name));
       Awaitility.await().atMost(TIMEOUT).until(() -> cluster.node(leader).peers(Duration.ofSeconds(1)).join().stream()
           .anyMatch(report -> report.id().equals(name) && report.waiting().contains("its state differs")));
-      // It asks every second: it has been told no, and more than once.
+      // The node retries every second, so it has been rejected more than once.
       Awaitility.await().pollDelay(Duration.ofSeconds(3)).atMost(TIMEOUT).until(() -> !start.isDone());
       assertThat(contents(directory.resolve(name))).isEqualTo(before);
 

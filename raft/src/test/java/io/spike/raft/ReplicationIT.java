@@ -42,7 +42,7 @@ class ReplicationIT {
   }
 
   @Test
-  void aKilledLeaderIsSucceededAndCatchesUpWhenItComesBack(@TempDir Path directory) throws IOException {
+  void killedLeaderIsReplacedAndCatchesUp(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String first = cluster.leader();
       cluster.write(first, "before");
@@ -56,7 +56,7 @@ class ReplicationIT {
   }
 
   @Test
-  void everythingAcknowledgedIsThereAfterAllNodesStopped(@TempDir Path directory) throws IOException {
+  void acknowledgedWritesSurviveFullRestart(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       List<CompletableFuture<byte[]>> writes = new ArrayList<>();
       for (int i = 0; i < 300; i++) {
@@ -70,12 +70,12 @@ class ReplicationIT {
       for (String name : cluster.names()) {
         assertThat(cluster.read(name)).isEqualTo(300);
       }
-      assertThat(cluster.halts()).as("closing is not breaking").isEmpty();
+      assertThat(cluster.halts()).as("closing does not halt a node").isEmpty();
     }
   }
 
   @Test
-  void aRequestRetriedThroughAnotherNodeArrivesTwiceAndIsDecidedOnce(@TempDir Path directory) throws IOException {
+  void retryThroughAnotherNodeIsDeduplicated(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       int first = cluster.write(cluster.names().get(0), "same");
       cluster.write(cluster.names().get(1), "other");
@@ -96,7 +96,7 @@ class ReplicationIT {
         writes.add(cluster.submit(leader, "r" + i, 256));
       }
       writes.forEach(CompletableFuture::join);
-      // In order of submission, although packed arbitrarily.
+      // The submission order is kept, regardless of batching.
       List<Integer> places = writes.stream().map(CompletableFuture::join).map(TestCluster::place).toList();
       assertThat(places).isSorted();
       assertThat(cluster.replica(leader).batchSizes().size()).isLessThan(500);
@@ -105,13 +105,13 @@ class ReplicationIT {
   }
 
   @Test
-  void writersAreAnsweredBeforeTheStoreHasWrittenAndReadersWaitForIt(@TempDir Path directory) throws IOException {
-    // Only a leader answers early: it must stay one on a busy machine.
+  void writeReturnsBeforeStoreCommitButReadWaits(@TempDir Path directory) throws IOException {
+    // Only a leader acknowledges early, so leadership must not change on a busy machine.
     try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String leader = cluster.leader();
       int place = cluster.write(leader, "before");
       CompletableFuture<Boolean> written = CompletableFuture.completedFuture(true);
-      // Ratis may begin to apply before it knows whose entry it is: rarely, and then the answer waits for the store.
+      // Occasionally Ratis applies an entry before it knows the request, and the response then waits for the store.
       for (int tries = 0; tries < 5 && written.isDone(); tries++) {
         CompletableFuture<Boolean> writing = new CompletableFuture<Boolean>().completeOnTimeout(true, 10,
             TimeUnit.SECONDS);
@@ -124,7 +124,7 @@ class ReplicationIT {
       assertThat(written).isNotDone();
       CompletableFuture<?> read = cluster.node(leader).confirmRead(TestCluster.soon());
       assertThatThrownBy(() -> read.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
-      assertThat(cluster.read(cluster.follower())).as("by a follower, whose store has written").isEqualTo(place);
+      assertThat(cluster.read(cluster.follower())).as("read on a follower, whose store has committed").isEqualTo(place);
       written.complete(true);
       read.join();
       assertThat(cluster.replica(leader).size()).isEqualTo(place);
@@ -132,7 +132,7 @@ class ReplicationIT {
   }
 
   @Test
-  void theLeaderServesNothingOlderThanWhatAFollowerHasServed(@TempDir Path directory) throws IOException {
+  void leaderReadIsNotOlderThanFollowerRead(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withElection(Duration.ofSeconds(2), Duration.ofSeconds(4)))) {
       String leader = cluster.leader();
@@ -154,7 +154,7 @@ class ReplicationIT {
   }
 
   @Test
-  void proposalsTooLargeForAnEntryAreRefusedAtTheDoor(@TempDir Path directory) throws IOException {
+  void oversizedProposalIsRejected(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       for (String name : cluster.names()) {
         assertThatThrownBy(() -> cluster.submit(name, "large", Batcher.MAX_PROPOSAL_BYTES + 1).join())
@@ -165,7 +165,7 @@ class ReplicationIT {
   }
 
   @Test
-  void withoutMajorityAWriteEndsAtItsDeadlineAndSaysThatItsFateIsOpen(@TempDir Path directory) throws IOException {
+  void writeWithoutQuorumTimesOutWithUnknownOutcome(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
       cluster.isolate(leader);
@@ -180,7 +180,7 @@ class ReplicationIT {
   }
 
   @Test
-  void peersReportThemselvesAndSilentOnesAreNamed(@TempDir Path directory) throws IOException {
+  void peerReportsMarkUnreachableNodes(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
       String gone = cluster.follower();
@@ -200,7 +200,7 @@ class ReplicationIT {
   }
 
   @Test
-  void whoeverWaitsWhenANodeClosesIsTold(@TempDir Path directory) throws IOException {
+  void closeFailsPendingRequests(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
       RaftNode node = cluster.node(leader);

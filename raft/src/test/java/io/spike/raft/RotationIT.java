@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RotationIT {
 
   @Test
-  void svidsThatChangeEverySecondFailNoWriteAndNoRead(@TempDir Path directory) throws Exception {
+  void frequentSvidRotationFailsNoRequest(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withConnectionMaxAge(Duration.ofSeconds(2)));
         var timer = Executors.newSingleThreadScheduledExecutor()) {
@@ -48,7 +48,7 @@ class RotationIT {
   }
 
   @Test
-  void aNodeWhoseAuthorityIsNoLongerTrustedIsNotHeardOnAnOpenConnection(@TempDir Path directory) throws Exception {
+  void untrustedPeerIsRejectedOnOpenConnection(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       RaftSettings settings = cluster.settings(name);
@@ -64,7 +64,7 @@ class RotationIT {
   }
 
   @Test
-  void removingTheAuthorityOfOpenConnectionsDoesNotCostTheQuorum(@TempDir Path directory) throws Exception {
+  void caRemovalDoesNotLoseQuorum(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       for (String through : cluster.names()) {
         cluster.write(through, "before-" + through);
@@ -89,7 +89,7 @@ class RotationIT {
   }
 
   @Test
-  void aStrangerIsNotLetIn(@TempDir Path directory) throws IOException {
+  void nonNexusPeerIsRejected(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       RaftSettings settings = cluster.settings(name);

@@ -39,14 +39,14 @@ class StartIT {
   }
 
   @Test
-  void aTornTailIsCutOffAndTheNodeCatchesUp(@TempDir Path directory) throws IOException {
+  void tornTailIsTruncatedAndNodeCatchesUp(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
       cluster.read(name);
       cluster.kill(name);
       Path file = open(log(cluster, directory, name));
-      // Ratis drops the zeros it wrote ahead when it closes; a power cut leaves them.
+      // Ratis removes the preallocated zeros on close; a power failure leaves them.
       byte[] bytes = java.util.Arrays.copyOf(Files.readAllBytes(file), 1 << 16);
       LogCheck.Scan sound = LogCheck.scan(bytes);
       // A record of 3000 bytes of which only the first sectors were written.
@@ -61,7 +61,7 @@ class StartIT {
   }
 
   @Test
-  void aTurnedBitIsRefusedWithTheNameOfTheFileAndLeavesNoThread(@TempDir Path directory) throws IOException {
+  void flippedBitFailsStartupWithoutLeakingThreads(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, settings -> settings.withSegmentBytes(64 << 10))) {
       String name = cluster.follower();
       for (int i = 0; i < 60; i++) {
@@ -101,7 +101,7 @@ class StartIT {
   }
 
   @Test
-  void directoriesOfOthersAndTakenPortsAreRefusedByName(@TempDir Path directory) throws IOException {
+  void startupRejectsForeignDirectoryAndUsedPort(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "something to lose");

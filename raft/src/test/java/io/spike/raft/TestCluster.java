@@ -41,7 +41,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   private volatile List<String> founders = List.of();
   private final List<String> halts = new CopyOnWriteArrayList<>();
 
-  /** Nothing is started yet. */
+  /** Creates the cluster without starting any node. */
   public TestCluster(Path root, Duration svidLife, UnaryOperator<RaftSettings> tune) throws IOException {
     super(svidLife);
     this.root = root;
@@ -58,13 +58,13 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     }
   }
 
-  /** Nodes connect to each other themselves: whoever is not there refuses at once, where a cable would take the connection. */
+  /** Connects the nodes directly, so that a stopped node refuses connections. A {@link Link} would accept them. */
   public TestCluster withoutCables() {
     cables = false;
     return this;
   }
 
-  /** All three run, and one leads. */
+  /** Starts all three nodes and waits for a leader. */
   public static TestCluster started(Path root) throws IOException {
     return started(root, settings -> settings);
   }
@@ -73,7 +73,10 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return new TestCluster(root, Duration.ofHours(1), tune).startAll();
   }
 
-  /** Starts all nodes and waits until they follow a leader: one that is first contacted after a write would give way. */
+  /**
+   * Starts all nodes and waits until they follow a leader, because a node that is first contacted after a write would
+   * yield.
+   */
   public TestCluster startAll() throws IOException {
     for (String name : names()) {
       start(name);
@@ -104,7 +107,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return Optional.ofNullable(identities.get(name)).orElseThrow();
   }
 
-  /** What nodes would have ended their process for. */
+  /** The errors for which nodes would have exited their process. */
   public List<String> halts() {
     return halts;
   }
@@ -119,17 +122,17 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
         .withHalt((message, cause) -> halts.add(name + ": " + message + ": " + cause.getMessage())));
   }
 
-  /** Settings name these alone, and the node that they are for; all for none. */
+  /** Limits each node's configured members to these nodes and itself. Without arguments, all nodes are configured. */
   public void found(String... names) {
     founders = List.of(names);
   }
 
-  /** From its next start on this node listens at another port; others are not told. Returns the old one. */
+  /** Assigns the node a new port for its next start, without notifying its peers. Returns the old port. */
   public int move(String name) throws IOException {
     return moveTo(name, held.next());
   }
 
-  /** As {@link #move}, to a port where it was before. */
+  /** Like {@link #move}, but to a port that the node used before. */
   int moveTo(String name, int port) {
     return Optional.ofNullable(ports.put(name, port)).orElseThrow();
   }
@@ -148,7 +151,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     }
   }
 
-  /** Starts a node as a server does: what is damaged is healed first, which may take other nodes. */
+  /** Starts a node as a server does, first recovering from any damage, which may need other nodes. */
   public RaftNode startHealing(String name) throws IOException {
     DevSvidSource identity = identify(name);
     try {
@@ -187,14 +190,14 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   }
 
   /**
-   * Nobody listens to this node any more, nor it to anybody, whatever address they have of each other; nobody is shunned for
-   * an empty name. Cables are not enough where the addresses that one node knows were handed to all by the log.
+   * Blocks all traffic to and from this node by identity; an empty name unblocks it. Cutting links is not enough once
+   * the log has distributed one node's addresses to all.
    */
   void shun(String name) {
     shunned = name;
   }
 
-  /** Whoever hands leadership over takes this node first. */
+  /** Makes this node the preferred target of leadership transfers. */
   void prefer(String name) {
     preferred = name;
   }
@@ -207,18 +210,18 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return root.resolve(name).resolve("live");
   }
 
-  /** Ratis' files of a node. */
+  /** The node's Ratis log directory. */
   Path log(String name) {
     return root.resolve(name).resolve("raft").resolve(group.toString()).resolve("current");
   }
 
-  /** Ends a node as a crash would, as far as one process allows. */
+  /** Stops a node abruptly, as close to a crash as one process allows. */
   public void kill(String name) {
     node(name).closeNow();
     forget(name);
   }
 
-  /** Ends a node in good order. */
+  /** Stops a node gracefully. */
   void stop(String name) {
     node(name).close();
     forget(name);
@@ -230,7 +233,6 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     Optional.ofNullable(identities.remove(name)).ifPresent(DevSvidSource::close);
   }
 
-  /** The server of Ratis inside a node. */
   public RaftServer ratis(String name) {
     return node(name).ratis();
   }
@@ -243,7 +245,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return Optional.ofNullable(links.get(from + ">" + to)).orElseThrow();
   }
 
-  /** Nothing passes between this node and the others. */
+  /** Cuts all links between this node and the others. */
   public void isolate(String name) {
     names().stream().filter(other -> !other.equals(name)).forEach(other -> {
       link(name, other).cut();
@@ -251,7 +253,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     });
   }
 
-  /** All connections of this node end, and nobody takes new ones of it or to it, as when its process has ended. */
+  /** Closes the node's connections and refuses new ones in both directions, as if its process had exited. */
   void reject(String name) throws IOException {
     for (String other : names()) {
       if (!other.equals(name)) {
@@ -261,13 +263,13 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     }
   }
 
-  /** Ends a node as kill -9 does, seen from the others: the cables to it refuse until {@link #heal}. */
+  /** Simulates {@code kill -9} as the peers see it: the node's links refuse connections until {@link #heal}. */
   public void crash(String name) throws IOException {
     reject(name);
     kill(name);
   }
 
-  /** All cables are whole. */
+  /** Restores all links. */
   public void heal() throws IOException {
     for (Link link : links.values()) {
       link.heal();
@@ -278,7 +280,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return Instant.now().plus(TIMEOUT);
   }
 
-  /** Submits and waits for the outcome: the place of the request in the replica's list. */
+  /** Submits a request and returns its one-based position in the replica's list. */
   public int write(String through, String id) {
     return place(submit(through, id, 32).join());
   }
@@ -297,7 +299,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return replica(through).size();
   }
 
-  /** Waits until every running replica has these requests. */
+  /** Waits until every running replica has {@code size} requests. */
   public void awaitEqual(int size) {
     Awaitility.await().atMost(TIMEOUT)
         .until(() -> running().stream().allMatch(name -> replica(name).size() == size));

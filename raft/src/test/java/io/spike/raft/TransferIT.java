@@ -32,7 +32,7 @@ class TransferIT {
   }
 
   @Test
-  void leadershipGoesRoundUnderLoadAndNothingIsLost(@TempDir Path directory) throws Exception {
+  void transfersUnderLoadLoseNoWrites(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory);
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       AtomicBoolean stop = new AtomicBoolean();
@@ -69,7 +69,7 @@ class TransferIT {
         try {
           writer.get();
         } catch (java.util.concurrent.ExecutionException e) {
-          // Writers through the closed node are told so.
+          // Writes through the closed node fail with this error.
           assertThat(e).hasMessageContaining("is shutting down");
         }
       }
@@ -80,7 +80,7 @@ class TransferIT {
   }
 
   @Test
-  void whereNobodyIsNamedThePreferredNodeLeads(@TempDir Path directory) throws Exception {
+  void transferWithoutTargetPicksPreferredNode(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String first = cluster.leader();
       for (String candidate : cluster.names().stream().filter(name -> !name.equals(first)).toList()) {
@@ -94,7 +94,7 @@ class TransferIT {
   }
 
   @Test
-  void aTransferToAnUnreachableNodeIsRefusedAndNotRetried(@TempDir Path directory) throws IOException {
+  void transferToUnreachableNodeIsRejected(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
       String dead = cluster.follower();
@@ -107,7 +107,7 @@ class TransferIT {
   }
 
   @Test
-  void whoLacksMuchIsNoHeirHoweverPreferred() {
+  void laggingNodeIsNotChosenEvenIfPreferred() {
     TransferCandidates candidates = new TransferCandidates(peer -> peer.id().startsWith("near") ? 2 : 1);
     assertThat(candidates.best(List.of(peer("far", 1000), peer("near-1", 950), peer("near-2", 960))))
         .hasValueSatisfying(peer -> assertThat(peer.id()).isEqualTo("near-2"));
@@ -117,7 +117,7 @@ class TransferIT {
   }
 
   @Test
-  void onlyALeaderTransfersAndOnlyToAnotherMember(@TempDir Path directory) throws IOException {
+  void transferRequiresLeaderAndKnownTarget(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       assertThatThrownBy(
           () -> cluster.node(cluster.follower()).transferLeadership(null, Duration.ofSeconds(1)).join())

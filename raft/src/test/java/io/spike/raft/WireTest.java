@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WireTest {
 
   @Test
-  void questionsAndAnswersKeepTheirContent() throws UnavailableException {
+  void requestsAndResponsesRoundTrip() throws UnavailableException {
     byte[] question = PeerRpc.encode(77, PeerRpc.Kind.PROPOSE, new byte[]{1, 2, 3});
     assertThat(PeerRpc.id(question)).isEqualTo(77);
     assertThat(PeerRpc.kind(question)).isEqualTo(PeerRpc.Kind.PROPOSE);
@@ -36,14 +36,14 @@ class WireTest {
   }
 
   @Test
-  void aKindOfTheFutureIsNotMistakenForOneOfToday() {
+  void unknownKindDecodesAsNull() {
     byte[] question = PeerRpc.encode(1, PeerRpc.Kind.TERM, new byte[0]);
     question[8] = 99;
     assertThat(PeerRpc.kind(question)).isNull();
   }
 
   @Test
-  void reportsKeepTheirContent() {
+  void selfReportRoundTrips() {
     SelfReport said = SelfReport.decode(new SelfReport(2, 5, Role.CANDIDATE, -1, 123, new byte[]{7}).encode());
     assertThat(said.term()).isEqualTo(5);
     assertThat(said.role()).isEqualTo(Role.CANDIDATE);
@@ -54,19 +54,19 @@ class WireTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"../x", "/etc/passwd", "a/../../b", "", "a/./b"})
-  void snapshotFilesCannotLeadOutOfTheSnapshot(String name) {
+  void manifestRejectsPathTraversal(String name) {
     assertThatThrownBy(() -> new Manifest.Entry(name, 1, 1)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void manifestsKeepTheirContent() throws IOException {
+  void manifestRoundTrips() throws IOException {
     Manifest manifest = new Manifest(new RaftPosition(2, 300),
         List.of(new Manifest.Entry("a/b.sst", 1L << 40, -5), new Manifest.Entry("CURRENT", 0, 0)));
     assertThat(Manifest.decode(manifest.encode())).isEqualTo(manifest);
   }
 
   @Test
-  void aJointConfigurationNeedsAMajorityOfBothSides() {
+  void jointConfigurationNeedsBothMajorities() {
     Voters joint = new Voters(Set.of("a", "b", "c"), Set.of("a", "d", "e"));
     assertThat(joint.majority(Set.of("a", "b"))).isFalse();
     assertThat(joint.majority(Set.of("a", "b", "d"))).isTrue();

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The leader is {@code a}; time stands at 1000 s on the others' clocks. */
+/** The leader is {@code a}. Its peers' clocks read 1000 s. */
 class ClockGuardTest {
 
   private static final long SECOND = 1_000_000_000L;
@@ -39,7 +39,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void clocksThatAgreeStampTheLeadersOwnTime() {
+  void synchronizedClocksUseLeaderTime() {
     learnt();
     heard("b", NOW + TOLERANCE / 2);
     heard("c", NOW - TOLERANCE / 2);
@@ -48,7 +48,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void offsetsAreToldFromTheMiddleClock() {
+  void offsetsAreRelativeToMedianClock() {
     own = NOW + 3 * SECOND;
     learnt();
     heard("b", NOW);
@@ -59,7 +59,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void aLeaderADayAheadStampsHalfASecondAheadOfTheOthers() {
+  void fastLeaderIsClampedToPeersPlusTolerance() {
     own = NOW + DAY;
     learnt();
     heard("b", NOW);
@@ -70,7 +70,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void oneFastPeerMovesNothingAndIsNotFitToLead() {
+  void singleFastPeerIsIgnoredAndIneligible() {
     learnt();
     heard("b", NOW + DAY);
     assertThat(stamp()).isEqualTo(NOW);
@@ -82,7 +82,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void aLeaderADayBehindStampsItsOwnTimeAndIsSeenToBeBehind() {
+  void slowLeaderUsesOwnTimeAndReportsLag() {
     own = NOW - DAY;
     learnt();
     heard("b", NOW);
@@ -92,7 +92,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void whatIsKnownGoesOnWithTimeAndNotWithStepsOfTheOwnClock() {
+  void peerClocksAdvanceByMonotonicTime() {
     learnt();
     heard("b", NOW);
     heard("c", NOW);
@@ -102,17 +102,17 @@ class ClockGuardTest {
   }
 
   @Test
-  void aSlowAnswerIsNotUsedAndAQuickOneIsTakenForTheMiddleOfItsRound() {
+  void sampleUsesRoundTripMidpointUnlessTooSlow() {
     own = NOW + DAY;
     learnt();
     guard.heard("b", NOW, monotonic - ClockGuard.LONGEST_ROUND.toNanos() - 1);
-    assertThat(stamp()).as("nothing is known").isEqualTo(NOW + DAY);
+    assertThat(stamp()).as("no usable sample").isEqualTo(NOW + DAY);
     guard.heard("b", NOW, monotonic - SECOND / 10);
     assertThat(stamp()).isEqualTo(NOW + SECOND / 20 + TOLERANCE);
   }
 
   @Test
-  void thePeersAreAskedBeforeTheFirstStampOfEachTermAndOnlyThen() {
+  void peersArePolledOncePerTerm() {
     AtomicInteger asked = new AtomicInteger();
     own = NOW + DAY;
     for (long term : new long[]{1, 1, 2, 2, 2}) {
@@ -131,7 +131,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void whoIsNoVoterIsNotCounted() {
+  void nonVotersAreIgnored() {
     learnt();
     own = NOW + DAY;
     heard("x", NOW);

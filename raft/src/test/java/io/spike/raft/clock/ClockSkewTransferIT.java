@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clocks that are far off, on real nodes. */
+/** Tests large clock skew on real nodes. */
 @Tag("faults")
 class ClockSkewTransferIT {
 
@@ -40,7 +40,7 @@ class ClockSkewTransferIT {
       new PeerReport("b", true, 0, Role.FOLLOWER, 1, 7, OTHERS, 0, new byte[0], ""),
       new PeerReport("c", true, 0, Role.FOLLOWER, 1, 8, OTHERS, 0, new byte[0], ""));
 
-  /** The clocks as node "a" sees them, whose own is ahead of the others. */
+  /** The clocks as seen by node "a", whose own clock is a day ahead. */
   private static ClockGuard dayAhead() {
     ClockGuard clocks = new ClockGuard("a", () -> Instant.ofEpochSecond(0, OWN), () -> 0,
         () -> new Voters(Set.of("a", "b", "c"), Set.of()));
@@ -57,7 +57,7 @@ class ClockSkewTransferIT {
     return Instant.ofEpochSecond(0, cluster.replica(node).newestStamp());
   }
 
-  /** Makes the odd one lead; another election may come in between. */
+  /** Tries to make the skewed node the leader. Another election may interfere. */
   private static boolean leads(TestCluster cluster) {
     String leader = cluster.leader();
     if (!leader.equals(ODD)) {
@@ -69,7 +69,7 @@ class ClockSkewTransferIT {
 
   @ParameterizedTest
   @ValueSource(longs = {1, -1})
-  void aLeaderADayOffMovesNoTimeAndHandsOver(long days, @TempDir Path directory) throws Exception {
+  void skewedLeaderKeepsTimeAndTransfersLeadership(long days, @TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.self().equals(ODD) ? shifted(settings, Duration.ofDays(days)) : settings)) {
       Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> leads(cluster));
@@ -78,7 +78,7 @@ class ClockSkewTransferIT {
       }
       assertThat(newest(cluster, ODD)).isBefore(Instant.now().plus(SLACK));
       Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !cluster.leader().equals(ODD));
-      // Where the new leader has heard of the odd clock first, it stamps by that one until it knows the third.
+      // If the new leader samples the skewed clock first, it follows that clock until it has sampled the third.
       AtomicInteger writes = new AtomicInteger();
       Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
         String next = cluster.leader();
@@ -91,7 +91,7 @@ class ClockSkewTransferIT {
   }
 
   @Test
-  void whoBecomesFitLaterIsHandedOverToOncePerTerm() {
+  void transfersOncePerTermWhenCandidateBecomesEligible() {
     AtomicBoolean fit = new AtomicBoolean();
     ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> fit.get() ? 1 : 0), "a");
     List<String> candidates = new ArrayList<>();
@@ -102,11 +102,11 @@ class ClockSkewTransferIT {
       });
       fit.set(true);
     }
-    assertThat(candidates).as("the one of them that has applied most").containsExactly("1c", "2c");
+    assertThat(candidates).as("the candidate with the highest applied index").containsExactly("1c", "2c");
   }
 
   @Test
-  void whatFailsWhileTheMembersChangeIsTriedAgainInTheSameTerm() {
+  void failedTransferIsRetriedInSameTerm() {
     AtomicInteger attempts = new AtomicInteger();
     ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> 1), "a");
     for (int look = 0; look <= 3 * ClockSkewTransfer.REST; look++) {
@@ -118,7 +118,7 @@ class ClockSkewTransferIT {
   }
 
   @Test
-  void clocksOfWhichNoTwoAgreeStopNoWrite(@TempDir Path directory) throws Exception {
+  void writesContinueWhenAllClocksDisagree(@TempDir Path directory) throws Exception {
     AtomicReference<Duration> shift = new AtomicReference<>(Duration.ZERO);
     try (TestCluster cluster = TestCluster.started(directory, settings -> settings.withClock(
         () -> Instant.now().plus(shift.get().multipliedBy(settings.self().charAt("node-".length()) - '1'))))) {

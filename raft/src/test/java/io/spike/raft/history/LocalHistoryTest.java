@@ -37,13 +37,13 @@ class LocalHistoryTest {
       "an unfinished restore beside a survivor, b::data, :01:data, false",
       "data from an older version, ::data, a:01:data, true",
       "data from an older version and a lost disk, ::data, b::empty, false"})
-  void matchesOnlyTheSameLog(String description, String one, String other, boolean expected) {
+  void matchesOnlySameLog(String description, String one, String other, boolean expected) {
     assertThat(History.decode(one).matches(History.decode(other))).as(description).isEqualTo(expected);
     assertThat(History.decode(other).matches(History.decode(one))).as(description).isEqualTo(expected);
   }
 
   @Test
-  void followerHasDataOnceItsLeaderHasCommittedSome() throws IOException {
+  void followerHasDataOnlyAfterCommit() throws IOException {
     LocalHistory follower = node(History.empty(), false);
     History leader = History.empty();
 
@@ -70,7 +70,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void olderVersionsAreRefusedOnceAllMembersAreUpgraded() throws IOException {
+  void olderVersionsAreRejectedAfterFullUpgrade() throws IOException {
     assertThat(node(DATA, false).follow(null, () -> true)).isEmpty();
     assertThat(saved()).isEqualTo(DATA);
 
@@ -81,7 +81,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void dataFromAnOlderLeaderIsIdentifiedByTheNextNewerOne() throws IOException {
+  void unidentifiedDataAdoptsNewerLeaderHistory() throws IOException {
     LocalHistory follower = node(History.empty(), false);
 
     assertThat(follower.follow(null, () -> true)).isEmpty();
@@ -91,7 +91,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void nodeThatGaveWayRefusesItsFormerGroup() throws IOException {
+  void yieldedNodeRejectsFormerGroup() throws IOException {
     History group = History.empty();
     LocalHistory node = node(group, false);
 
@@ -102,7 +102,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void everyFlippedBitInTheFileIsDetected() throws IOException {
+  void everyFlippedBitIsDetected() throws IOException {
     node(DATA, true);
     Path file = directory.resolve("history");
     byte[] intact = Files.readAllBytes(file);

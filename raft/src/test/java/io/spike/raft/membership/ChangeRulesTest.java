@@ -32,7 +32,7 @@ class ChangeRulesTest {
     return PeerReport.silent(name, "");
   }
 
-  /** Node a leads; voters and reports as given. */
+  /** A view in which node a is the leader. */
   private static View view(Set<String> voters, PeerReport... reports) {
     Set<PeerName> all = voters.stream().map(PeerName::parse).collect(Collectors.toSet());
     List<PeerReport> said = new ArrayList<>(List.of(reports));
@@ -49,25 +49,25 @@ class ChangeRulesTest {
   private static final View THREE = view(Set.of("a", "b", "c"), well("b", NEEDED), silent("c"));
 
   @Test
-  void aMemberThatDoesNotAnswerMayGiveUpWhileTheOthersAreWell() {
+  void unreachableMemberIsReplaceableWithHealthyQuorum() {
     assertThat(ChangeRules.mayGiveUp(peer("c"), THREE)).isEmpty();
     assertThat(ChangeRules.next(peer("c"), THREE)).isEqualTo(1);
   }
 
   @Test
-  void anotherGenerationThanTheCurrentOneIsRefusedUnlessItIsYetToCome() {
+  void olderGenerationIsRejectedAndNewerAccepted() {
     View replaced = view(Set.of("a", "b", "c.3"), well("b", NEEDED), silent("c"));
     assertThat(ChangeRules.mayGiveUp(peer("c.2"), replaced)).get().asString().contains("generation 3");
     assertThat(ChangeRules.mayGiveUp(peer("c"), replaced)).isPresent();
     assertThat(ChangeRules.mayGiveUp(peer("c.3"), replaced)).isEmpty();
     assertThat(ChangeRules.next(peer("c.3"), replaced)).isEqualTo(4);
-    // It had consent, and ended before it was taken in.
+    // This generation was approved, but stopped before it joined.
     assertThat(ChangeRules.mayGiveUp(peer("c.4"), replaced)).isEmpty();
     assertThat(ChangeRules.next(peer("c.4"), replaced)).isEqualTo(5);
   }
 
   @Test
-  void strangersTheLeaderAndARunningNodeAreRefused() {
+  void nonMemberLeaderAndRunningNodeAreNotReplaceable() {
     assertThat(ChangeRules.mayGiveUp(peer("d"), THREE)).get().asString().contains("node 'd' is not a member");
     assertThat(ChangeRules.mayGiveUp(peer("a"), THREE)).get().asString()
         .contains("the current leader has the same node ID");
@@ -76,7 +76,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void oneChangeAtATime() {
+  void concurrentChangeIsRejected() {
     View joint = with(THREE,
         v -> new View(v.self(), v.members(), v.voters(), true, v.term(), v.needed(), v.reports()));
     assertThat(ChangeRules.mayGiveUp(peer("c"), joint)).get().asString().contains("in progress");
@@ -84,7 +84,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void theOthersMustBeAHealthyMajority() {
+  void replacementRequiresHealthyMajorityOfOthers() {
     Set<String> voters = Set.of("a", "b", "c");
     PeerReport otherTerm = new PeerReport("b", true, 0, Role.FOLLOWER, TERM - 1, NEEDED, 0, 1, new byte[0], "");
     PeerReport otherGeneration = well("b.1", NEEDED);
@@ -93,7 +93,7 @@ class ChangeRulesTest {
       assertThat(ChangeRules.mayGiveUp(peer("c"), view(voters, unwell, silent("c")))).as(unwell.toString()).get()
           .asString().contains("do not form a healthy quorum; unreachable or lagging: b");
     }
-    // A group of two cannot do without one, a group of five can do without two.
+    // A group of two tolerates no failure; a group of five tolerates two.
     assertThat(ChangeRules.mayGiveUp(peer("b"), view(Set.of("a", "b"), silent("b")))).isPresent();
     PeerReport[] five = Stream.of(well("b", NEEDED), well("c", NEEDED), silent("d"), silent("e"))
         .toArray(PeerReport[]::new);
@@ -103,7 +103,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void onlyASuccessorThatAnswersTakesItsPlace() {
+  void onlyReachableSuccessorMayJoin() {
     Set<String> voters = Set.of("a", "b", "c");
     PeerReport slow = well("b", NEEDED - 500);
     assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, slow, well("c.1", -1)))).isEmpty();
@@ -114,8 +114,8 @@ class ChangeRulesTest {
   }
 
   @Test
-  void whoJoinsRaisesTheNumberOfAMajority() {
-    assertThat(ChangeRules.mayAdd(peer("d.7"), THREE)).as("three of four are well").isEmpty();
+  void addRequiresQuorumOfEnlargedGroup() {
+    assertThat(ChangeRules.mayAdd(peer("d.7"), THREE)).as("three of four are healthy").isEmpty();
     assertThat(ChangeRules.mayAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
     View lost = view(Set.of("a", "b", "c", "d", "e"), well("b", NEEDED), well("c", NEEDED), silent("d"), silent("e"));
     assertThat(ChangeRules.mayAdd(peer("f.7"), lost)).as("four of six").isEmpty();
@@ -126,15 +126,15 @@ class ChangeRulesTest {
   }
 
   @Test
-  void whoLeavesMustNotBeNeeded() {
-    assertThat(ChangeRules.mayRemove("c", THREE)).as("the dead one").isEmpty();
+  void removeMustPreserveQuorum() {
+    assertThat(ChangeRules.mayRemove("c", THREE)).as("the unreachable member").isEmpty();
     assertThat(ChangeRules.mayRemove("b", THREE)).get().asString().contains("c is unreachable");
     assertThat(ChangeRules.mayRemove("d", THREE)).get().asString().contains("node 'd' is not a member");
     assertThat(ChangeRules.mayRemove("a", view(Set.of("a")))).get().asString().contains("the only member");
   }
 
   @Test
-  void namesOfGenerationsAreReadAsTheyAreWritten() {
+  void peerNameRoundTripsWithGeneration() {
     assertThat(peer("nexus-3")).isEqualTo(new PeerName("nexus-3", 0)).hasToString("nexus-3");
     assertThat(peer("nexus-3.12")).isEqualTo(new PeerName("nexus-3", 12)).hasToString("nexus-3.12");
   }

@@ -28,7 +28,7 @@ class DeadLeaderTest {
   }
 
   @Test
-  void amongThreeTwoMustFindTheLeaderGone() {
+  void majorityMustSuspectLeader() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
     assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a")))).isFalse();
     assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
@@ -36,16 +36,16 @@ class DeadLeaderTest {
   }
 
   @Test
-  void whoIsInAnotherTermHasNoVoiceAndNobodyCountsTwice() {
+  void otherTermsDuplicatesAndNonVotersDoNotCount() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
     assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
     assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("a")))).isFalse();
     assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("b.1")))).isFalse();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("stranger")))).isFalse();
+    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("non-member")))).isFalse();
   }
 
   @Test
-  void whileTheVotersChangeAMajorityOfEachSetMustAgree() {
+  void jointConsensusRequiresBothMajorities() {
     Voters voters = new Voters(Set.of("a", "b", "d"), Set.of("a", "b", "c"));
     assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("d")))).isFalse();
     assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("c"), gone("d")))).isTrue();
@@ -53,17 +53,17 @@ class DeadLeaderTest {
   }
 
   @Test
-  void theLongestLogStandsFirstThenWhoMayLeadThenTheSmallestName() {
+  void candidatesRankByLogThenEligibilityThenName() {
     Finding mine = finding("b", TERM, true, true, 10);
     assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, true, true, 9)))).isZero();
     assertThat(DeadLeader.before(mine, List.of(finding("c", TERM, true, true, 11)))).isEqualTo(1);
     assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, true, false, 10)))).isZero();
     assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, true, true, 10)))).isEqualTo(1);
-    assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, false, true, 99)))).as("who does not agree").isZero();
+    assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, false, true, 99)))).as("a node that does not suspect the leader").isZero();
   }
 
   @Test
-  void whateverNodesFindTheyStandOneAfterTheOther() {
+  void candidateRanksAreAlwaysDistinct() {
     Random random = new Random(41);
     for (int round = 0; round < 10_000; round++) {
       List<Finding> all = new ArrayList<>();
@@ -77,7 +77,7 @@ class DeadLeaderTest {
   }
 
   @Test
-  void whatIsSentIsReadBack() throws UnavailableException {
+  void messagesRoundTrip() throws UnavailableException {
     Suspicion suspicion = new Suspicion(PeerName.parse("nexus-3.2"), 1L << 40);
     assertThat(Suspicion.decode(suspicion.encode())).isEqualTo(suspicion);
     Finding finding = finding("nexus-1.7", 12, true, false, 1L << 50);
@@ -87,7 +87,7 @@ class DeadLeaderTest {
   }
 
   @Test
-  void whatIsTooShortIsRefused() {
+  void truncatedMessagesAreRejected() {
     assertThatThrownBy(() -> Suspicion.decode(new byte[7])).isInstanceOf(UnavailableException.class);
     assertThatThrownBy(() -> Finding.decode(new byte[26])).isInstanceOf(IllegalArgumentException.class);
   }

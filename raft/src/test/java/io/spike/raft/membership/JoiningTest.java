@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class JoiningTest {
 
-  /** As a node answers that has applied the configuration at this Raft index. */
+  /** The response of a node that has applied the configuration at this Raft index. */
   private static byte[] configuration(long index, String... voters) {
     RaftConfigurationProto.Builder members = RaftConfigurationProto.newBuilder();
     for (String voter : voters) {
@@ -21,13 +21,13 @@ class JoiningTest {
   }
 
   @Test
-  void onlyTheNewestConfigurationTellsWhoIsRemoved() {
+  void newestConfigurationDecidesRemoval() {
     byte[] before = configuration(10, "nexus-1", "nexus-2");
     byte[] with = configuration(20, "nexus-1", "nexus-2", "nexus-4.15");
     byte[] after = configuration(30, "nexus-1", "nexus-2");
     byte[] silent = new byte[0];
-    assertThat(Joining.isRemoved("nexus-4", List.of(before, silent, with))).as("one was away").isFalse();
+    assertThat(Joining.isRemoved("nexus-4", List.of(before, silent, with))).as("one peer has a stale configuration").isFalse();
     assertThat(Joining.isRemoved("nexus-4", List.of(with, after, before))).isTrue();
-    assertThat(Joining.isRemoved("nexus-4", List.of(silent, silent))).as("nobody knows").isFalse();
+    assertThat(Joining.isRemoved("nexus-4", List.of(silent, silent))).as("no peer has a configuration").isFalse();
   }
 }

@@ -57,9 +57,9 @@ class LeaderWatchIT {
     return cluster.running().stream().filter(name -> !name.equals(leader)).toList();
   }
 
-  /** Both followers see it, and one election decides. */
+  /** Both followers detect the crash, and one election is enough. */
   @Test
-  void aLeaderWhoseProcessEndedIsSucceededInTheNextTermWithoutATimeout(@TempDir Path directory) throws IOException {
+  void crashedLeaderIsReplacedBeforeElectionTimeout(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = patient(directory)) {
       for (int round = 0; round < ROUNDS; round++) {
         String leader = cluster.leader();
@@ -80,14 +80,14 @@ class LeaderWatchIT {
   }
 
   @Test
-  void brokenConnectionsToALeaderThatLivesChangeNothing(@TempDir Path directory) throws IOException {
+  void connectionResetsDoNotDeposeLiveLeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = patient(directory)) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
       for (int round = 0; round < ROUNDS; round++) {
         for (String follower : followers(cluster, leader)) {
           int before = cluster.node(follower).leaderWatch().suspicions();
-          // One over which nothing is asked just then breaks unnoticed.
+          // Resetting an idle connection goes unnoticed, so repeat it.
           Awaitility.await().atMost(AWAIT_LIMIT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(300))
               .until(() -> {
                 cluster.link(follower, leader).reset();
@@ -103,7 +103,7 @@ class LeaderWatchIT {
   }
 
   @Test
-  void oneFollowerThatIsAloneInBeingRefusedDeposesNobody(@TempDir Path directory) throws IOException {
+  void singleRefusedFollowerDoesNotDeposeLeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = patient(directory)) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
@@ -117,23 +117,23 @@ class LeaderWatchIT {
   }
 
   @Test
-  void aProcessStartedAtOnceInTheLeadersPlaceEndsItsTermAndLosesNothing(@TempDir Path directory) throws IOException {
+  void immediateLeaderRestartEndsTermWithoutDataLoss(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = patient(directory)) {
       String leader = cluster.leader();
       cluster.write(leader, "before");
       long term = cluster.node(leader).status().term();
-      // The cables take connections all the time, so nobody is ever refused.
+      // The links keep accepting connections, so none is refused.
       cluster.kill(leader);
       cluster.start(leader);
       String successor = cluster.leader();
       assertThat(cluster.write(successor, "after")).isEqualTo(2);
       assertThat(cluster.node(successor).status().term()).isGreaterThan(term);
-      assertThat(elections(cluster)).as("nobody was ever refused").isZero();
+      assertThat(elections(cluster)).as("no connection was refused").isZero();
     }
   }
 
   @Test
-  void aLeaderThatIsSilentIsSuspectedAndLeftToTheTimeout(@TempDir Path directory) throws IOException {
+  void silentLeaderIsLeftToElectionTimeout(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = patient(directory, TIMEOUT.multipliedBy(2))) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
@@ -149,7 +149,7 @@ class LeaderWatchIT {
   }
 
   @Test
-  void onlyARefusalCountsAndNotSilence() throws IOException {
+  void onlyRefusedConnectionCountsAsDead() throws IOException {
     List<Socket> waiting = new ArrayList<>();
     try (HeldPorts ports = new HeldPorts()) {
       int port = ports.next();
@@ -157,7 +157,7 @@ class LeaderWatchIT {
       assertThat(LeaderWatch.refuses(member)).isTrue();
       try (ServerSocket full = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         assertThat(LeaderWatch.refuses(member)).as("accepts").isFalse();
-        // Nobody takes them, so that sooner or later the kernel does not answer any more, as a host that is gone.
+        // Fill the accept backlog until the kernel stops responding, like an unreachable host.
         boolean silent = false;
         while (!silent) {
           Socket socket = new Socket();

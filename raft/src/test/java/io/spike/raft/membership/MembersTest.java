@@ -27,7 +27,7 @@ class MembersTest {
   }
 
   @Test
-  void whoJoinsByRaftsConfigurationIsConnectedAndWhoLeavesIsNot() {
+  void clientsFollowRaftConfiguration() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Members members = new Members("one", List.of(ONE, TWO), member -> client(member, timer))) {
       List<String> greeted = new ArrayList<>();
@@ -36,22 +36,22 @@ class MembersTest {
       members.configured(List.of(ONE, new Member("two", "10.0.0.1:2"), THREE));
       assertThat(greeted).containsExactly("two", "three");
       assertThat(members.clients()).containsOnlyKeys("two", "three");
-      assertThat(members.inOrder()).as("an address in the settings counts more").containsExactly(ONE, TWO, THREE);
+      assertThat(members.inOrder()).as("a configured address takes precedence").containsExactly(ONE, TWO, THREE);
 
       members.configured(List.of(ONE));
-      assertThat(members.clients()).as("the settings do not make anybody a member").isEmpty();
+      assertThat(members.clients()).as("settings do not confer membership").isEmpty();
       members.configured(List.of(THREE));
-      assertThat(members.clients()).as("who is outside asks those of the settings").containsOnlyKeys("two", "three");
+      assertThat(members.clients()).as("a non-member contacts the configured peers").containsOnlyKeys("two", "three");
     }
   }
 
   @Test
-  void whatANodeSaysOfItselfCountsMoreThanSettingsAndLog() {
+  void announcedAddressOverridesSettingsAndLog() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Members members = new Members("one", List.of(ONE, TWO), member -> client(member, timer))) {
       assertThat(members.moved("two", "10.0.0.9:2")).isTrue();
-      assertThat(members.moved("two", "10.0.0.9:2")).as("no news").isFalse();
-      assertThat(members.moved("three", "10.0.0.9:3")).as("no member yet").isFalse();
+      assertThat(members.moved("two", "10.0.0.9:2")).as("unchanged address").isFalse();
+      assertThat(members.moved("three", "10.0.0.9:3")).as("not yet a member").isFalse();
       members.configured(List.of(ONE, TWO, THREE));
       assertThat(members.address("two")).isEqualTo("10.0.0.9:2");
       assertThat(members.address("three")).isEqualTo("10.0.0.9:3");

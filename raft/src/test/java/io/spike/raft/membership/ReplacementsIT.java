@@ -31,13 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node a leads, b follows, c is damaged and asks. */
+/** Node a is the leader, b is a follower, and c is damaged and requests replacement. */
 @Tag("faults")
 class ReplacementsIT {
 
-  private static final byte[] PLEA = new AdmissionRequest(new PeerName("c", 0), "its log is rotten").encode();
+  private static final byte[] PLEA = new AdmissionRequest(new PeerName("c", 0), "its log is corrupt").encode();
 
-  /** A leader that is never idle: entries come all the time, and its follower is never quite up to date. */
+  /** A leader under constant load, whose follower always lags slightly. */
   private static final class Busy implements LeaderView {
     private final Replacements replacements;
     private long term = 7;
@@ -63,13 +63,13 @@ class ReplacementsIT {
       return new PeerReport(id, true, 0, Role.FOLLOWER, term, at, 0, 1, new byte[0], "");
     }
 
-    /** So much is written, and so much of it applied on the follower. */
+    /** Appends this many entries, and applies as many on the follower. */
     void go(long entries) {
       end += entries;
       applied += entries;
     }
 
-    /** The asker is asked by Raft, and answers. */
+    /** Records a Raft response from the requesting node. */
     void heard() {
       lastAnswer = System.nanoTime();
     }
@@ -116,40 +116,40 @@ class ReplacementsIT {
 
     @Override
     public CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address) {
-      throw new AssertionError("nobody asked to join");
+      throw new AssertionError("unexpected membership change");
     }
   }
 
   @Test
-  void aFollowerThatIsAlwaysALittleBehindABusyLeaderKeepsNobodyWaiting() {
+  void slightlyLaggingFollowerDoesNotBlockReplacement() {
     Busy group = new Busy();
     assertThat(group.granted()).isFalse();
     group.go(500);
     assertThat(group.granted()).isFalse();
-    // It has all that was in the log at the first question, though it never had all that was committed at any.
+    // The follower now has the whole log as of the first request, although it has never been fully caught up.
     group.go(500);
     assertThat(group.granted()).isTrue();
   }
 
   @Test
-  void whatTheAskerMayHoldIsAskedForAnewOnceItMayHoldMore() {
+  void requiredIndexResetsIfRequesterMayHaveNewerEntries() {
     Busy group = new Busy();
     assertThat(group.granted()).isFalse();
     group.go(1000);
     group.heard();
-    assertThat(group.granted()).as("heard by Raft meanwhile").isFalse();
+    assertThat(group.granted()).as("the requester responded to Raft in the meantime").isFalse();
     group.go(1000);
     group.term++;
-    assertThat(group.granted()).as("first question of another term").isFalse();
+    assertThat(group.granted()).as("first request in a new term").isFalse();
     group.go(1000);
     group.running = "c";
-    assertThat(group.granted()).as("a process that answers").isFalse();
+    assertThat(group.granted()).as("the requester is still running").isFalse();
     group.running = "";
     assertThat(group.granted()).isTrue();
   }
 
   @Test
-  void theLeaderKnowsHowLongAVoterHasBeenSilent(@TempDir Path directory) throws IOException {
+  void leaderTracksTimeSinceLastResponse(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       String leader = cluster.leader();
@@ -158,7 +158,7 @@ class ReplacementsIT {
       RatisGroup group = new RatisGroup(cluster.ratis(leader),
           RaftGroupId.valueOf(cluster.settings(leader).groupId()));
       PeerName peer = new PeerName(name, 0);
-      // Long before the silence that follows, however slow this machine.
+      // Establish a baseline well below the later silence, even on a slow machine.
       Awaitility.await().atMost(Duration.ofSeconds(30))
           .until(() -> group.silence(peer).orElse(Long.MAX_VALUE) < TimeUnit.SECONDS.toNanos(2));
       long end = group.end();
@@ -167,12 +167,12 @@ class ReplacementsIT {
       assertThat(group.end()).isGreaterThan(end);
       Awaitility.await().atMost(Duration.ofSeconds(30))
           .until(() -> group.silence(peer).orElse(0) > TimeUnit.SECONDS.toNanos(3));
-      assertThat(group.silence(new PeerName("stranger", 0))).isEmpty();
+      assertThat(group.silence(new PeerName("non-member", 0))).isEmpty();
     }
   }
 
   @Test
-  void whatIsNoPleaIsRefused() {
+  void malformedRequestIsRejected() {
     assertThatThrownBy(() -> new Busy().replacements.giveUp(new byte[2]).join())
         .hasMessageContaining("malformed admission request");
   }

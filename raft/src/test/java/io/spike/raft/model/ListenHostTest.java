@@ -12,18 +12,18 @@ class ListenHostTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "localhost", "::1"})
-  void whoNamesTheLoopbackInterfaceGetsIt(String host) {
+  void loopbackHostIsKept(String host) {
     assertThat(ListenHost.of(host)).isEqualTo(host);
   }
 
   @Test
-  void addressesThatTheMachineDoesNotHaveMeanAllThatItHas() {
-    assertThat(ListenHost.of("192.0.2.1")).as("an address for documentation, as another side of a NAT")
+  void nonLocalAddressBindsAllInterfaces() {
+    assertThat(ListenHost.of("192.0.2.1")).as("a documentation address, as if behind NAT")
         .isEqualTo("0.0.0.0");
   }
 
   @Test
-  void itsOwnNameServesPeersAlsoWhereItMeansTheLoopbackInterfaceToItself() throws UnknownHostException {
+  void ownHostnameOnLoopbackBindsAllInterfaces() throws UnknownHostException {
     InetAddress own = InetAddress.getLocalHost();
     assertThat(ListenHost.of(own.getHostName())).isEqualTo(own.isLoopbackAddress() ? "0.0.0.0" : own.getHostName());
   }

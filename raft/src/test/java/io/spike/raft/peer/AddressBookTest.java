@@ -25,7 +25,7 @@ class AddressBookTest {
   private final AtomicInteger lookups = new AtomicInteger();
 
   @Test
-  void anIdleChannelConnectsToTheNewAddressAndAnOpenConnectionSurvivesAStaleLookup() throws Exception {
+  void addressChangeAffectsOnlyIdleChannels() throws Exception {
     Server before = server();
     Server after = server();
     int oldPort = before.getPort();

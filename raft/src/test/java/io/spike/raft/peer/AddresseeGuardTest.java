@@ -17,23 +17,23 @@ class AddresseeGuardTest {
 
   private static final PeerName SELF = PeerName.parse("nexus-3.1");
 
-  /** Remembers how it was closed. */
+  /** Records the statuses with which it is closed. */
   private static final class Call extends ServerCall<Object, Object> {
     private final List<Status> closed = new ArrayList<>();
 
     @Override
     public void request(int count) {
-      // Messages are handed over by the test.
+      // The test delivers messages itself.
     }
 
     @Override
     public void sendHeaders(Metadata headers) {
-      throw new AssertionError("nothing is answered here");
+      throw new AssertionError("unexpected response");
     }
 
     @Override
     public void sendMessage(Object message) {
-      throw new AssertionError("nothing is answered here");
+      throw new AssertionError("unexpected response");
     }
 
     @Override
@@ -48,7 +48,7 @@ class AddresseeGuardTest {
 
     @Override
     public MethodDescriptor<Object, Object> getMethodDescriptor() {
-      throw new AssertionError("nobody asks for it here");
+      throw new AssertionError("unexpected call");
     }
   }
 
@@ -76,24 +76,24 @@ class AddresseeGuardTest {
   }
 
   @Test
-  void whatIsMeantForThisGenerationAndWhatIsNotRatisOwnPasses() {
+  void ownGenerationAndNonRatisMessagesPass() {
     Call call = new Call();
     Object append = AppendEntriesRequestProto.newBuilder().setServerRequest(to("nexus-3.1")).build();
-    assertThat(heard(call, append, "a question")).containsExactly(append, "a question");
+    assertThat(heard(call, append, "a peer request")).containsExactly(append, "a peer request");
     assertThat(call.closed).isEmpty();
   }
 
   @Test
-  void whoBeganAloneTakesNothingOfAGroupThatHasItsId() {
+  void singleNodeClusterRejectsRatisMessages() {
     Call call = new Call();
     Object vote = RequestVoteRequestProto.newBuilder().setServerRequest(to("nexus-3.1")).build();
-    assertThat(heard(true, call, "a question", vote)).containsExactly("a question");
+    assertThat(heard(true, call, "a peer request", vote)).containsExactly("a peer request");
     assertThat(call.closed).singleElement()
         .satisfies(status -> assertThat(status.getDescription()).contains("started as a separate single-node cluster"));
   }
 
   @Test
-  void whatIsMeantForAPredecessorEndsTheCall() {
+  void messageForAnotherGenerationClosesCall() {
     for (Object foreign : List.of(AppendEntriesRequestProto.newBuilder().setServerRequest(to("nexus-3")).build(),
         RequestVoteRequestProto.newBuilder().setServerRequest(to("nexus-3.2")).build())) {
       Call call = new Call();

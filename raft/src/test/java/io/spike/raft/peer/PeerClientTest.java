@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class PeerClientTest {
 
   @Test
-  void aQuestionToAnAddressThatRefusesConnectionsFailsAtOnceEachTime() throws IOException {
+  void refusedConnectionAlwaysFailsImmediately() throws IOException {
     try (var ports = new HeldPorts();
         var timer = new ScheduledThreadPoolExecutor(1);
         var channel = new PeerChannel("127.0.0.1:" + ports.next(), null,
@@ -36,7 +36,7 @@ class PeerClientTest {
   }
 
   @Test
-  void proposalsToAPeerThatLeadsNoMoreAreNotWaitedForAndOtherQuestionsAre() throws Exception {
+  void leaderChangeCancelsOnlyProposals() throws Exception {
     try (var silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         var timer = new ScheduledThreadPoolExecutor(1);
         var channel = new PeerChannel("127.0.0.1:" + silent.getLocalPort(), null,

@@ -15,7 +15,7 @@ class FollowerAppenderIT {
 
   /** The heartbeat interval is half the election timeout, here far longer than the test waits. */
   @Test
-  void followersApplyTheLastWriteWithoutAHeartbeatOrAnotherEntry(@TempDir Path directory) throws IOException {
+  void followersApplyLastWriteWithoutHeartbeat(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withElection(Duration.ofMinutes(10), Duration.ofMinutes(20)))) {
       String leader = cluster.leader();
@@ -30,7 +30,7 @@ class FollowerAppenderIT {
   }
 
   @Test
-  void aFollowerWhoseConnectionsDiedSilentlyGetsEntriesAgain(@TempDir Path directory) throws IOException {
+  void replicationResumesAfterSilentConnectionLoss(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
       String follower = cluster.follower();

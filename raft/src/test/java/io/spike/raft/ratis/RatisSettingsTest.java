@@ -30,7 +30,7 @@ class RatisSettingsTest {
   }
 
   @Test
-  void aSmallHeapGetsSmallSegmentsAndQueues() {
+  void smallHeapGetsSmallSegmentsAndQueues() {
     RaftProperties small = RatisSettings.of(SETTINGS, new MemoryBudget(512L << 20, 192L << 20));
     assertThat(
         List.of(RaftServerConfigKeys.Log.segmentSizeMax(small), RaftServerConfigKeys.Log.segmentCacheSizeMax(small),
@@ -40,7 +40,7 @@ class RatisSettingsTest {
   }
 
   @Test
-  void ratisReadsBackEverySettingWeMean() {
+  void ratisReadsBackEverySetting() {
     Map<String, Object> read = new TreeMap<>();
     read.put("storage.dir", RaftServerConfigKeys.storageDir(P).toString());
     read.put("free", RaftServerConfigKeys.storageFreeSpaceMin(P).getSize());

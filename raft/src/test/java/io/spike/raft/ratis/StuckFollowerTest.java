@@ -13,15 +13,15 @@ class StuckFollowerTest {
   private final StuckFollower stuck = new StuckFollower();
 
   @Test
-  void aFollowerWithoutALeaderThatWaitsForAnAppendIsStuckWhenAllLooksAgree() {
+  void followerIsStuckAfterConsecutiveFailedChecks() {
     for (int i = 1; i < StuckFollower.LOOKS; i++) {
-      assertThat(stuck.look(follower(1, 60_000))).as("look %d", i).isFalse();
+      assertThat(stuck.look(follower(1, 60_000))).as("check %d", i).isFalse();
     }
     assertThat(stuck.look(follower(1, 60_000))).isTrue();
   }
 
   @Test
-  void oneThatHearsOfALeaderOrHoldsElectionsIsNotNorIsALeader() {
+  void healthyCheckResetsCount() {
     for (RoleInfoProto fine : new RoleInfoProto[]{follower(0, 60_000), follower(3, 200),
         RoleInfoProto.newBuilder().setLeaderInfo(LeaderInfoProto.getDefaultInstance()).build()}) {
       for (int i = 1; i < StuckFollower.LOOKS; i++) {

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class VoteIT {
 
-  /** gRPC by itself would refuse for a second after the first failure, and for longer after each further one. */
+  /** By default, gRPC backs off for a second after the first failure, and longer after each further one. */
   @Test
-  void aNodeIsAskedForItsVoteAsSoonAsItTakesConnectionsAgain(@TempDir Path directory) throws Exception {
+  void voteRequestReconnectsWithoutBackoff(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String candidate = cluster.follower();
       String voter = cluster.leader();
@@ -43,7 +43,7 @@ class VoteIT {
   }
 
   @Test
-  void aDeadConnectionIsReplacedAlthoughEveryElectionCancelsItsRequest(@TempDir Path directory) throws Exception {
+  void deadConnectionIsReplacedDespiteCancelledRequests(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory); var threads = Executors.newCachedThreadPool()) {
       String candidate = cluster.follower();
       String voter = cluster.leader();
@@ -57,7 +57,7 @@ class VoteIT {
     }
   }
 
-  /** Whether one would be given; nothing comes of it. */
+  /** A pre-vote request, which has no side effects. */
   private static RequestVoteRequestProto vote(RaftServer server, String voter) {
     RaftGroupId group = server.getGroupIds().iterator().next();
     return RequestVoteRequestProto.newBuilder().setPreVote(true)

@@ -29,7 +29,7 @@ class ConfirmedReadsTest {
   private static final long APPLIED = 42;
   private static final Set<String> THREE = Set.of("a", "b", "c");
 
-  /** All that is timed takes this much longer, so that a busy machine changes nothing. */
+  /** Stretches all timers by this factor, so that a busy machine does not affect the results. */
   private static final int TIMEOUT = 40;
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1) {
@@ -47,13 +47,13 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void aVoterThatSaysItsTermWithItsQuestionIsAnsweredWithoutAskingAnybody() {
+  void voterRequestInCurrentTermSkipsRound() {
     assertThat(reads.confirm("b", TERM)).isCompletedWithValue(APPLIED);
     assertThat(group.asked).isEmpty();
   }
 
   @Test
-  void whatItSaysIsNotEnoughInAnotherTermOrAmongFiveOrFromAStrangerOrWhileVotersChange() throws Exception {
+  void roundRunsUnlessRequesterCompletesQuorum() throws Exception {
     for (long term : new long[]{TERM - 1, TERM + 1}) {
       asks(() -> reads.confirm("b", term));
     }
@@ -67,7 +67,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void whoDoesNotLeadAnswersNobody() {
+  void nonLeaderRejectsConfirmation() {
     group.leads = false;
     assertThatThrownBy(() -> reads.confirm("b", TERM).get(20, TimeUnit.SECONDS)).cause()
         .isInstanceOfSatisfying(UnavailableException.class,
@@ -75,7 +75,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void whoAnsweredLastIsAskedAloneAndTheOthersWhenItIsSilent() throws Exception {
+  void lastResponderIsContactedFirst() throws Exception {
     group.silent.add("c");
     assertThat(confirmed()).containsExactlyInAnyOrder("b", "c");
     assertThat(confirmed()).containsExactly("b");
@@ -86,7 +86,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void whoAnswersWhenTheRoundHasEndedIsNotTakenForTheQuickest() throws Exception {
+  void lateResponderIsNotPreferred() throws Exception {
     CompletableFuture<Long> late = new CompletableFuture<>();
     group.answers.put("c", late);
     assertThat(confirmed()).containsExactlyInAnyOrder("b", "c");
@@ -95,7 +95,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void whenWhoIsAskedAloneCannotHelpTheOthersAreAskedAtOnce() throws Exception {
+  void preferredPeerFailureFallsBackImmediately() throws Exception {
     group.silent.add("c");
     confirmed();
     group.silent.clear();
@@ -115,7 +115,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void aRoundThatCannotBeginHoldsUpNobody() throws Exception {
+  void roundStartFailureDoesNotBlockLaterReads() throws Exception {
     for (Runnable trouble : List.<Runnable>of(() -> group.brokenVoters = true, () -> group.brokenLeads = true)) {
       trouble.run();
       assertThatThrownBy(() -> reads.confirm().get(20, TimeUnit.SECONDS)).cause()
@@ -127,7 +127,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void aLeaderThatCannotBeAskedHoldsUpNobody() throws Exception {
+  void leaderRequestFailureDoesNotBlockLaterReads() throws Exception {
     AtomicBoolean broken = new AtomicBoolean(true);
     FollowerReads follower = new FollowerReads(_ -> {
       if (broken.get()) {
@@ -142,14 +142,14 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void oneAloneIsNotAMajorityOfFive() throws Exception {
+  void fiveVotersAlwaysContactAllPeers() throws Exception {
     group.voters = new Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
     for (int round = 0; round < 3; round++) {
       assertThat(confirmed()).hasSize(4);
     }
   }
 
-  /** Who was asked in one round, in order. */
+  /** Runs one round and returns the contacted peers in order. */
   private List<String> confirmed() throws Exception {
     group.asked.clear();
     assertThat(reads.confirm().get(20, TimeUnit.SECONDS)).isEqualTo(APPLIED);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KnownMembersTest {
 
   @Test
-  void thoseOfTheGroupAreKnownBesideThoseOfTheSettings(@TempDir Path directory) throws IOException {
+  void combinesGroupAndConfiguredMembers(@TempDir Path directory) throws IOException {
     RaftSettings settings = InheritanceTest.settings(directory);
     Member self = settings.me();
     Member moved = new Member("a", "127.0.0.1:9");
@@ -23,9 +23,9 @@ class KnownMembersTest {
     KnownMembers known = new KnownMembers(settings);
     assertThat(known.all()).containsExactly(self);
     known.note(List.of(moved, other));
-    assertThat(known.all()).as("settings count more").containsExactly(self, other);
+    assertThat(known.all()).as("settings take precedence").containsExactly(self, other);
     known.note(List.of(self));
-    assertThat(new KnownMembers(settings).all()).as("whoever is alone still knows whom to ask")
+    assertThat(new KnownMembers(settings).all()).as("a sole member still remembers former peers")
         .containsExactly(self, other);
 
     Files.writeString(directory.resolve("members"), "\nno address\nb 127.0.0.1:2\n");

@@ -54,7 +54,7 @@ public class LogCheckTest {
   }
 
   @Test
-  void soundSegmentsAreCounted() {
+  void intactSegmentScansWithoutFault() {
     assertThat(LogCheck.scan(segment(10, 2000, 300))).satisfies(scan -> {
       assertThat(scan.records()).isEqualTo(3);
       assertThat(scan.fault()).isNull();
@@ -63,7 +63,7 @@ public class LogCheckTest {
   }
 
   @Test
-  void aLastRecordThatLacksWholeSectorsIsTornWhereverItWasCut() {
+  void lastRecordWithMissingSectorsIsTorn() {
     byte[] whole = segment(700, 5000);
     int from = LogCheck.scan(segment(700)).end();
     int to = LogCheck.scan(whole).end();
@@ -81,7 +81,7 @@ public class LogCheckTest {
   }
 
   @Test
-  void noSingleTurnedBitIsTakenForATornWrite() {
+  void flippedBitIsNeverTreatedAsTornWrite() {
     byte[] whole = segment(700, 5000, 900);
     int end = LogCheck.scan(whole).end();
     for (int bit = 0; bit < end * 8; bit++) {
@@ -94,14 +94,14 @@ public class LogCheckTest {
   }
 
   @Test
-  void aTornRecordWithAnotherBehindItIsNotTorn() {
+  void holeBeforeLastRecordIsNotTorn() {
     byte[] bad = segment(700, 5000, 900);
     Arrays.fill(bad, 2048, 2560, (byte) 0);
     assertThat(LogCheck.scan(bad).torn()).isFalse();
   }
 
   @Test
-  void whatIsDamagedIsNamedAndATornTailIsNot(@TempDir Path log) throws IOException {
+  void damageIsReportedButTornTailIsNot(@TempDir Path log) throws IOException {
     Path meta = log.resolve("raft-meta");
     Path voters = log.resolve("raft-meta.conf");
     assertThat(LogCheck.damage(log)).isEmpty();
@@ -132,7 +132,7 @@ public class LogCheckTest {
     assertThat(LogCheck.damage(log)).get().asString().contains("raft-meta does not contain");
   }
 
-  /** Entries of one term each, from {@code first} on. */
+  /** A segment with one entry for each given term, starting at index {@code first}. */
   private static byte[] entries(long first, long... terms) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     out.writeBytes("RaftLog1".getBytes(StandardCharsets.US_ASCII));
@@ -142,10 +142,12 @@ public class LogCheckTest {
     return out.toByteArray();
   }
 
-  /** Without this Ratis fails every append behind the snapshot: "gap between start index 12 and first entry to append 13". */
+  /**
+   * Otherwise Ratis fails every append after the snapshot: "gap between start index 12 and first entry to append 13".
+   */
   @ParameterizedTest
   @CsvSource({"2,11,true", "2,12,false", "3,12,false", "3,13,false", "2,9,true", "3,9,false", "2,7,true", "1,6,true"})
-  void aLogStaysWhereItGoesOnFromTheSnapshotAndIsRemovedWhereTheSnapshotReplacesIt(long term, long index,
+  void logIsKeptOnlyIfItContinuesSnapshot(long term, long index,
       boolean stays, @TempDir Path log) throws IOException {
     Files.writeString(log.resolve("raft-meta"), "term=3\nvotedFor=nexus-1\n");
     Files.write(log.resolve("log_8-9"), entries(8, 2, 2));

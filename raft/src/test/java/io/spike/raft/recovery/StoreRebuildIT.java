@@ -29,13 +29,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A damaged RocksDB store is rebuilt under the node's id, from its own snapshot where that is sound, else from a peer's. */
+/**
+ * A damaged RocksDB store is rebuilt under the same node ID, from its own snapshot if that is intact, or else from a
+ * peer's.
+ */
 @Tag("faults")
 class StoreRebuildIT {
 
-  /** What happened to the store while the node was away. */
+  /** What happens to the store while the node is down. */
   enum Harm {
-    /** Bytes of its files turned; snapshots share the files. */
+    /** Snapshots share the files, so they are corrupted too. */
     BYTES_TURNED(true) {
       @Override
       void to(Path table) throws IOException {
@@ -50,7 +53,7 @@ class StoreRebuildIT {
         }
       }
     },
-    /** A file is cut short; snapshots share it. */
+    /** Snapshots share the file, so they are truncated too. */
     CUT_SHORT(true) {
       @Override
       void to(Path table) throws IOException {
@@ -59,7 +62,7 @@ class StoreRebuildIT {
         }
       }
     },
-    /** A file is gone; snapshots still have theirs. */
+    /** Snapshots keep their own hard link. */
     FILE_GONE(false) {
       @Override
       void to(Path table) throws IOException {
@@ -117,7 +120,7 @@ class StoreRebuildIT {
         identity);
   }
 
-  /** Malformed proposals suffice: each is refused, and noted. */
+  /** Malformed proposals suffice: each rejection is recorded. */
   private static void fill(RaftNode through, int count) {
     List<CompletableFuture<byte[]>> refusals = new ArrayList<>();
     byte[] noise = "no proposal ".repeat(200).getBytes(StandardCharsets.UTF_8);
@@ -141,7 +144,7 @@ class StoreRebuildIT {
 
   @ParameterizedTest
   @EnumSource
-  void aDamagedStoreIsRebuiltUnderTheSameId(Harm harm, @TempDir Path directory) throws IOException {
+  void damagedStoreIsRebuiltUnderSameId(Harm harm, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = cluster(directory);
         Running first = start(cluster, directory, "node-1");
         Running second = start(cluster, directory, "node-2")) {
@@ -165,7 +168,7 @@ class StoreRebuildIT {
         fill(first.node(), 5);
         caughtUp(third, first.node());
         assertThat(third.store().applied().index()).isGreaterThan(before);
-        assertThat(third.node().files().inherited() != 0).as("files of a peer").isEqualTo(harm.snapshotsToo);
+        assertThat(third.node().files().inherited() != 0).as("inherited a peer's files").isEqualTo(harm.snapshotsToo);
         assertThat(third.node().voters().current()).containsExactlyInAnyOrder("node-1", "node-2", "node-3");
         assertThat(third.store().state().root()).isEqualTo(first.store().state().root());
       }
@@ -177,9 +180,9 @@ class StoreRebuildIT {
     }
   }
 
-  /** Its peer's snapshot then stands in a later term, behind the end of its own Raft log. */
+  /** The peer's snapshot is then in a later term, past the end of this node's Raft log. */
   @Test
-  void aFormerLeaderWhoseStoreIsRebuiltBeyondItsRaftLogGoesOn(@TempDir Path directory) throws IOException {
+  void formerLeaderRebuildsFromSnapshotBeyondItsLog(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = cluster(directory);
         Running first = start(cluster, directory, "node-1");
         Running second = start(cluster, directory, "node-2")) {
@@ -214,7 +217,7 @@ class StoreRebuildIT {
   }
 
   @Test
-  void damageFoundWhileRunningEndsTheProcessAndTheNextStartRebuilds(@TempDir Path directory) throws IOException {
+  void runtimeDamageHaltsNodeAndRestartRebuilds(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = cluster(directory);
         Running first = start(cluster, directory, "node-1");
         Running second = start(cluster, directory, "node-2")) {

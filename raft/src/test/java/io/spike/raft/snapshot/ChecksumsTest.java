@@ -19,7 +19,7 @@ class ChecksumsTest {
   }
 
   @Test
-  void aTableIsReadOnceHoweverManySnapshotsShareIt(@TempDir Path directory) throws IOException {
+  void sharedTableIsChecksummedOnce(@TempDir Path directory) throws IOException {
     Path table = write(directory.resolve("000007.sst"), "rows");
     int sum = checksums.of(table);
     // RocksDB never does this; it shows whether the file was read.
@@ -30,12 +30,12 @@ class ChecksumsTest {
     }
     checksums.nextSnapshot();
     checksums.nextSnapshot();
-    assertThat(checksums.of(table)).as("forgotten with the last snapshot that had it").isEqualTo(Manifest.crc(table))
+    assertThat(checksums.of(table)).as("evicted with the last snapshot that had it").isEqualTo(Manifest.crc(table))
         .isNotEqualTo(sum);
   }
 
   @Test
-  void anotherTableUnderTheSameNameAndWhatChangesAreRead(@TempDir Path directory) throws IOException {
+  void replacedTableAndMutableFileAreReread(@TempDir Path directory) throws IOException {
     Path table = write(directory.resolve("000007.sst"), "rows");
     Path current = write(directory.resolve("CURRENT"), "MANIFEST-1");
     int sum = checksums.of(table);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One node's fetcher against the snapshots of a node "a". */
+/** Tests one node's fetcher against the snapshots of node "a". */
 class SnapshotFetcherTest {
 
   private static final RaftPosition AT = new RaftPosition(3, 500);
@@ -49,7 +49,7 @@ class SnapshotFetcherTest {
   private final AtomicInteger pieces = new AtomicInteger();
   private int refusedPiece = -1;
 
-  /** Counts what is asked for, and refuses one piece. */
+  /** Counts requests and fails one chunk. */
   private final ServerInterceptor watch = new ServerInterceptor() {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
@@ -79,7 +79,7 @@ class SnapshotFetcherTest {
     server.shutdownNow();
   }
 
-  /** The snapshot of that position with one file. */
+  /** Creates a snapshot with one file at this position. */
   private static Path adopt(SnapshotDirectory snapshots, RaftPosition at, String name, byte[] content)
       throws IOException {
     Path files = snapshots.getTmpDir().toPath().resolve("content");
@@ -104,7 +104,7 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void anErasureWaitsOnlyBrieflyForAPeerThatHasStoppedReading() throws IOException {
+  void erasureWaitsOnlyBrieflyForStalledPeer() throws IOException {
     AtomicLong now = new AtomicLong();
     SnapshotDirectory snapshots = new SnapshotDirectory(directory.resolve("c/sm"), directory.resolve("c/tmp"),
         now::get);
@@ -119,7 +119,7 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void whatThereIsOfAFileIsNotFetchedAgainAndWhatAnotherSnapshotLeftIsDeleted() throws IOException {
+  void fetchResumesPartialFileAndDeletesLeftovers() throws IOException {
     byte[] big = random(3_500_000);
     Path theirs = adopt(source, AT, "deep/big", big);
     Path scratch = Files.createDirectories(directory.resolve("b/tmp"));
@@ -143,7 +143,7 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void whatAnOwnSnapshotHasIsLinked() throws IOException {
+  void fileInLocalSnapshotIsLinked() throws IOException {
     adopt(source, AT, "same", random(100));
     Path mine = adopt(own, new RaftPosition(2, 100), "same", random(100));
     fetcher.fetch(400, List.of("a"));
@@ -152,12 +152,12 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void aFileThatIsSharedWithTheLiveStoreIsNeverWritten() throws IOException {
+  void fileSharedWithLiveStoreIsNeverOverwritten() throws IOException {
     byte[] mine = random(100);
     byte[] theirs = random(200);
     Path shared = adopt(own, new RaftPosition(2, 100), "000007.sst", mine);
     adopt(source, AT, "000007.sst", theirs);
-    // An attempt with another peer, whose file was the same as here, was broken off.
+    // Left by an interrupted fetch from another peer, whose file matched the local one.
     Files.createLink(Files.createDirectories(directory.resolve("b/tmp/install.files")).resolve("000007.sst"), shared);
     fetcher.fetch(400, List.of("a"));
     assertThat(own.path(AT).resolve("000007.sst")).hasBinaryContent(theirs);
@@ -165,16 +165,16 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void aPieceThatFailsIsAskedForAgainBeforeAnotherPeerIs() throws IOException {
+  void failedChunkIsRetriedOnSamePeer() throws IOException {
     adopt(source, AT, "big", random(3_500_000));
     refusedPiece = 2;
     fetcher.fetch(400, List.of("a", "b"));
-    assertThat(pieces).as("four, and one again").hasValue(5);
+    assertThat(pieces).as("four chunks and one retry").hasValue(5);
     assertThat(lists).hasValue(1);
   }
 
   @Test
-  void aNodeWithAnotherNameDoesNotAnswer() {
+  void misaddressedRequestIsRejected() {
     assertThatThrownBy(() -> fetcher.fetch(400, List.of("b"))).hasMessageContaining("this is node a");
   }
 }

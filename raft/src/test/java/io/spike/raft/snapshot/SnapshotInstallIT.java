@@ -34,14 +34,14 @@ class SnapshotInstallIT {
   }
 
   @Test
-  void anEmptyNodeAndALaggingNodeAreBroughtUpBySnapshot(@TempDir Path directory) throws IOException {
+  void emptyAndLaggingNodesCatchUpBySnapshot(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), SnapshotInstallIT::small)) {
       cluster.start("node-1");
       cluster.start("node-2");
       fill(cluster, cluster.leader(), "a", 1000);
       cluster.startHealing("node-3");
       cluster.awaitEqual(1000);
-      assertThat(cluster.replica("node-3").replacements()).as("came by snapshot").isPositive();
+      assertThat(cluster.replica("node-3").replacements()).as("installed a snapshot").isPositive();
       // The replica shows the snapshot's content before the installation is counted.
       Awaitility.await().atMost(Duration.ofSeconds(20))
           .until(() -> cluster.node("node-3").status().snapshotsInstalled() > 0);
@@ -58,7 +58,7 @@ class SnapshotInstallIT {
       cluster.awaitEqual(2000);
       assertThat(cluster.replica(lagging).replacements()).isPositive();
 
-      // What was installed is what a restart starts from.
+      // A restart starts from the installed snapshot.
       cluster.kill(lagging);
       cluster.start(lagging);
       assertThat(cluster.replica(lagging).size()).isGreaterThanOrEqualTo(2000);
@@ -71,7 +71,7 @@ class SnapshotInstallIT {
   }
 
   @Test
-  void snapshotsAreTakenBySizeAndOldOnesAndTheirLogGo(@TempDir Path directory) throws IOException {
+  void sizeTriggersSnapshotAndPurgesOldFiles(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, SnapshotInstallIT::small)) {
       String leader = cluster.leader();
       Path group = directory.resolve(leader).resolve("raft")
@@ -84,7 +84,7 @@ class SnapshotInstallIT {
         }
         writes.forEach(CompletableFuture::join);
         long before = seen.newest().index();
-        // Nobody asks for it: the bytes do.
+        // No explicit trigger: the written bytes cause the snapshot.
         Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> seen.refresh().index() > before);
       }
       try (Stream<Path> snapshots = Files.list(group.resolve("sm"))) {

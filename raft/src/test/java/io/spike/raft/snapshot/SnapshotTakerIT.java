@@ -48,7 +48,7 @@ class SnapshotTakerIT {
   private static final long EVERY_BYTES = 10_000;
   private static final long EVERY_ENTRIES = 5;
 
-  /** A replica without Ratis: a thread of its own applies, and takes a snapshot as often as it is let. */
+  /** A replica without Ratis. Its own apply thread takes one snapshot for each released permit. */
   private static final class Alone implements SnapshotTaker.Group, AutoCloseable {
     private final ExecutorService applies = Executors.newSingleThreadExecutor(
         Thread.ofPlatform().daemon().name("applies").factory());
@@ -73,12 +73,12 @@ class SnapshotTakerIT {
           executor);
     }
 
-    /** Applies so many entries, as Ratis does. */
+    /** Applies this many entries, as Ratis does. */
     void apply(int entries) {
       applyInTurn(entries).join();
     }
 
-    /** The same behind what the thread that applies already has to do. */
+    /** Queues the entries behind the apply thread's pending work. */
     CompletableFuture<Void> applyInTurn(int entries) {
       return CompletableFuture.runAsync(() -> {
         for (int i = 0; i < entries; i++) {
@@ -134,18 +134,18 @@ class SnapshotTakerIT {
     public void close() {
       taker.close();
       let.release(1000);
-      // Whatever it still writes is written before the directory goes.
+      // Wait for pending writes before the directory is deleted.
       applies.close();
       replica.close();
     }
   }
 
   @Test
-  void itIsPreparedBesideTheThreadThatAppliesWhichGoesOnMeanwhile(@TempDir Path directory) throws IOException {
+  void preparationDoesNotBlockApplyThread(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply(1);
       node.let.release();
-      // In the midst of preparing, more is applied; the snapshot has it.
+      // Entries applied during preparation are included in the snapshot.
       node.replica.prepareBy(() -> node.apply(2));
       assertThat(node.taker.take().join()).isEqualTo(2);
       assertThat(node.snapshots.newest().index()).isEqualTo(2);
@@ -156,7 +156,7 @@ class SnapshotTakerIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void oneThatCannotBePreparedIsTakenNevertheless(boolean ofTheDisk, @TempDir Path directory) throws IOException {
+  void snapshotIsTakenEvenIfPreparationFails(boolean ofTheDisk, @TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply(3);
       node.let.release();
@@ -171,7 +171,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void nothingIsPreparedWhereNothingWasAppliedSince(@TempDir Path directory) throws IOException {
+  void preparationIsSkippedWithoutNewEntries(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply(1);
       node.let.release(2);
@@ -182,7 +182,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void oneIsUnderWayAtATimeAndAWishIsNotMetByOneOfBefore(@TempDir Path directory) throws IOException {
+  void concurrentRequestsGetSeparateSequentialSnapshots(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply(1);
       CompletableFuture<Long> first = node.taker.take();
@@ -200,7 +200,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void oneIsDueAfterSoManyBytesOrEntriesAndIsAskedForOnce(@TempDir Path directory) throws IOException {
+  void byteOrEntryThresholdRequestsOneSnapshot(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply((int) EVERY_ENTRIES - 1);
       node.taker.watch();
@@ -217,14 +217,14 @@ class SnapshotTakerIT {
       node.taker.watch();
       node.let.release();
       Awaitility.await().atMost(TIMEOUT).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES - 1);
-      // They are met in turn: had there been two wishes, both would have been asked for by now.
+      // Requests are served in order, so a duplicate would have been counted by now.
       node.let.release();
       node.taker.take().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
       assertThat(node.asked.get()).isEqualTo(2);
 
       node.bytes.set(EVERY_BYTES);
       node.apply(1);
-      // Until the wish before it has been met, watching changes nothing.
+      // watch() has no effect until the previous request has completed.
       Awaitility.await().atMost(TIMEOUT).until(() -> {
         node.taker.watch();
         return node.asked.get() == 3;
@@ -235,7 +235,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void aPeerThatNeedsMoreThanThereIsGetsMoreMadeForIt(@TempDir Path directory) throws IOException {
+  void coverMoreThanAdvancesLogAndTakesSnapshot(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply(1);
       node.let.release();
@@ -246,7 +246,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void oneThatFailsByTheTimerOfAnEarlierOneIsAskedForAgain(@TempDir Path directory) throws IOException {
+  void timeoutOfEarlierRequestIsRetried(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply(3);
       node.let.release();
@@ -257,7 +257,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void whoWaitsForOneWhenItClosesIsToldSo(@TempDir Path directory) throws IOException {
+  void closeFailsPendingRequests(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.apply(1);
       List<CompletableFuture<Long>> waiting = List.of(node.taker.take(), node.taker.take(), node.taker.take());
@@ -274,7 +274,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void oldOnesAreGoneAtOnceForWhoeverLooksAndTheirFilesAreDeletedBeside(@TempDir Path directory) throws IOException {
+  void oldSnapshotsAreHiddenThenDeletedInBackground(@TempDir Path directory) throws IOException {
     try (Alone node = new Alone(directory)) {
       node.let.release(3);
       for (int i = 0; i < 3; i++) {
@@ -293,9 +293,9 @@ class SnapshotTakerIT {
     }
   }
 
-  /** Ratis asks with every append, while another thread deletes. */
+  /** Ratis calls this on every append, while another thread may be deleting the files. */
   @Test
-  void theNewestOneIsToldToRatisWithoutALookAtItsFiles(@TempDir Path directory) throws IOException {
+  void getLatestSnapshotDoesNotReadFiles(@TempDir Path directory) throws IOException {
     SnapshotDirectory snapshots = new SnapshotDirectory(directory.resolve("sm"), directory.resolve("tmp"));
     assertThat(snapshots.getLatestSnapshot()).isNull();
     Path complete = Files.createDirectories(directory.resolve("complete"));
@@ -316,7 +316,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void ratisTakesThePreparedOneOnItsOwnThread(@TempDir Path directory) throws IOException {
+  void ratisTakesPreparedSnapshotOnApplyThread(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String name = cluster.leader();
       cluster.write(name, "something to cover");
@@ -331,7 +331,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void snapshotCoversAnAcknowledgedWriteThatIsStillBeingApplied(@TempDir Path directory) throws IOException {
+  void snapshotCoversAcknowledgedWriteStillBeingApplied(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String leader = cluster.leader();
       RaftFiles files = cluster.node(leader).files();

@@ -24,13 +24,13 @@ class AppendFailureTest {
   }
 
   @Test
-  void whatRatisAlsoSaysAfterTheAppendLeavesTheFateOfTheEntryOpen() {
+  void errorsPossibleAfterAppendLeaveOutcomeUnknown() {
     assertThat(unknown(new ResourceUnavailableException("Failed to add a pending write request"))).isTrue();
     assertThat(unknown(new NotLeaderException(SELF, null, null))).isTrue();
   }
 
   @Test
-  void whatRatisOnlySaysBeforeTheAppendIsCertain() {
+  void errorsOnlyBeforeAppendHaveKnownOutcome() {
     assertThat(unknown(new LeaderNotReadyException(SELF))).isFalse();
     assertThat(unknown(new LeaderSteppingDownException("is stepping down"))).isFalse();
     assertThat(unknown(new ServerNotReadyException("is not in RUNNING"))).isFalse();

@@ -9,7 +9,7 @@ class BatchLingerTest {
   private final BatchLinger returning = new BatchLinger();
 
   @Test
-  void nearlyAllWhoWereAnsweredAreExpected() {
+  void expectsMostAcknowledgedWritersToReturn() {
     assertThat(returning.expected(1, 0)).isEqualTo(1);
     assertThat(returning.expected(1, 1)).isEqualTo(2);
     assertThat(returning.expected(40, 24)).isEqualTo(60);
@@ -17,7 +17,7 @@ class BatchLingerTest {
   }
 
   @Test
-  void whoNeverComesBackIsSoonWaitedForOnceInSixtyFourEntries() {
+  void absentWritersReduceWaitsToOneIn64() {
     int waits = 0;
     for (int entry = 0; entry < 6400; entry++) {
       if (returning.expected(8, 8) > 8) {
@@ -29,7 +29,7 @@ class BatchLingerTest {
   }
 
   @Test
-  void whoComesBackAgainIsWaitedForAgain() {
+  void returningWritersRestoreWaiting() {
     for (int i = 0; i < 10; i++) {
       waitOnce(false);
     }
@@ -37,12 +37,12 @@ class BatchLingerTest {
     for (int i = 0; i < 8; i++) {
       entries += waitOnce(true);
     }
-    assertThat(entries).as("63 and 31 and 15 and so on without a wait, and eight with one")
+    assertThat(entries).as("63, 31, 15 and so on without a wait, and eight with one")
         .isEqualTo(63 + 31 + 15 + 7 + 3 + 1 + 8);
     assertThat(waitOnce(true)).isEqualTo(1);
   }
 
-  /** Passes entries until one waits, and says how many those were. */
+  /** Advances until an entry waits, and returns the number of entries. */
   private int waitOnce(boolean came) {
     int entries = 1;
     while (returning.expected(8, 8) == 8) {

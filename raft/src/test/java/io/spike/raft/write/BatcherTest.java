@@ -22,11 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BatcherTest {
 
-  /** Timers. */
+  /** Schedulers that run a task immediately or never. */
   private static final BiConsumer<Runnable, Duration> AT_ONCE = (task, _) -> task.run();
   private static final BiConsumer<Runnable, Duration> NEVER = (_, _) -> {};
 
-  /** A log that answers when told to. */
+  /** A log whose appends the test completes. */
   private static final class ManualLog {
     private final ArrayDeque<CompletableFuture<byte[]>> inFlight = new ArrayDeque<>();
     private final List<List<String>> entries = new ArrayList<>();
@@ -64,7 +64,7 @@ class BatcherTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void howeverProposalsFallIntoEntriesTheirOrderStays(long seed) {
+  void batchingPreservesOrder(long seed) {
     Random random = new Random(seed);
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, AT_ONCE);
@@ -95,7 +95,7 @@ class BatcherTest {
   }
 
   @Test
-  void whoComesBackAtOnceWithTheNextProposalGetsIntoTheNextEntry() {
+  void immediateFollowUpJoinsNextBatch() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, NEVER);
     CompletableFuture<?> again = batcher.submit(bytes("first")).thenCompose(_ -> batcher.submit(bytes("again")));
@@ -108,7 +108,7 @@ class BatcherTest {
   }
 
   @Test
-  void theNextEntryWaitsForThoseWhoWereAnsweredButNotForLong() throws InterruptedException {
+  void nextBatchLingersBrieflyForAcknowledgedWriters() throws InterruptedException {
     ManualLog log = new ManualLog();
     List<Runnable> timers = new ArrayList<>();
     List<Duration> times = new ArrayList<>();
@@ -123,21 +123,21 @@ class BatcherTest {
     batcher.submit(bytes("a2"));
     assertThat(log.entries).containsExactly(List.of("a1"), List.of("b1", "a2"));
 
-    // An entry that takes longer than anybody may wait.
+    // This entry takes longer than the maximum linger.
     Thread.sleep(30);
     log.answer();
     batcher.submit(bytes("b2"));
     timers.getFirst().run();
-    assertThat(log.entries).as("a timer of an entry before has nothing to say").hasSize(2);
+    assertThat(log.entries).as("the timer of an earlier entry is ignored").hasSize(2);
     timers.getLast().run();
-    assertThat(log.entries).as("a does not come back in time").hasSize(3).last().isEqualTo(List.of("b2"));
+    assertThat(log.entries).as("a does not return in time").hasSize(3).last().isEqualTo(List.of("b2"));
     assertThat(times).hasSize(2).first()
         .satisfies(time -> assertThat(time).as("as long as the entry took").isPositive());
-    assertThat(times).last().as("at most").isEqualTo(Duration.ofMillis(20));
+    assertThat(times).last().as("the maximum linger").isEqualTo(Duration.ofMillis(20));
   }
 
   @Test
-  void whoWritesAloneIsNeverHeldUp() {
+  void singleWriterNeverLingers() {
     ManualLog log = new ManualLog();
     List<Duration> waits = new ArrayList<>();
     Batcher batcher = batcher(log, (_, time) -> waits.add(time));
@@ -150,7 +150,7 @@ class BatcherTest {
   }
 
   @Test
-  void aFullEntryWaitsForNobody() {
+  void fullBatchIsSentImmediately() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, NEVER);
     for (int i = 0; i < 8; i++) {
@@ -165,7 +165,7 @@ class BatcherTest {
   }
 
   @Test
-  void anEmptyEntryIsOneInFlight() {
+  void emptyBatchCountsAsInFlight() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, AT_ONCE);
     batcher.nudge();
@@ -177,7 +177,7 @@ class BatcherTest {
   }
 
   @Test
-  void aHandOverAndANudgeEndAWait() {
+  void holdAndNudgeEndLinger() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, NEVER);
     batcher.submit(bytes("a1"));
@@ -197,7 +197,7 @@ class BatcherTest {
   }
 
   @Test
-  void anEntryWaitsForItsStampAndCarriesIt() {
+  void batchWaitsForItsTimestamp() {
     ManualLog log = new ManualLog();
     CompletableFuture<Long> stamp = new CompletableFuture<>();
     Batcher batcher = new Batcher(log::append, () -> true, () -> stamp, AT_ONCE, Runnable::run);
@@ -208,7 +208,7 @@ class BatcherTest {
   }
 
   @Test
-  void aFullQueueRefusesForCertain() {
+  void fullQueueRejectsWithKnownOutcome() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, AT_ONCE);
     for (int i = 0; i <= Batcher.MAX_QUEUED; i++) {
@@ -222,7 +222,7 @@ class BatcherTest {
   }
 
   @Test
-  void whileHeldProposalsWaitAndThenGoElsewhereOrOn() {
+  void heldProposalsFailAfterLeadershipLoss() {
     ManualLog log = new ManualLog();
     AtomicBoolean leads = new AtomicBoolean(true);
     Batcher batcher = new Batcher(log::append, leads::get, () -> CompletableFuture.completedFuture(1L), AT_ONCE,
@@ -244,7 +244,7 @@ class BatcherTest {
   }
 
   @Test
-  void anEntryWithoutReplyLeavesTheFateOfItsProposalsOpen() {
+  void failedAppendLeavesOutcomeUnknown() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, AT_ONCE);
     CompletableFuture<byte[]> write = batcher.submit(bytes("p"));

@@ -28,7 +28,7 @@ class LogPaddingIT {
   private static final String ERASED = "this-shall-be-gone";
 
   @Test
-  void whatWasWrittenBeforeIsInNoFileOfAnyNodesRaftLogAfterwards(@TempDir Path directory) throws Exception {
+  void paddingRemovesEarlierEntriesFromAllLogs(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(64 << 20, 1_000_000, 100).withSegmentBytes(1 << 20))) {
       cluster.write(cluster.leader(), ERASED);
@@ -55,7 +55,7 @@ class LogPaddingIT {
   }
 
   @Test
-  void theLeaderWaitsForFollowersThatRespondButNotForOneThatIsDown(@TempDir Path directory) throws Exception {
+  void leaderWaitsOnlyForResponsiveFollowers(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       Awaitility.await("followers that respond lack a future entry").atMost(Duration.ofSeconds(30))
           .until(() -> !leader(cluster).responsiveFollowersHave(Long.MAX_VALUE));
@@ -68,7 +68,7 @@ class LogPaddingIT {
   }
 
   @Test
-  void waitingForFollowersEndsWhenTheyCatchUpOrAtTheLimit() throws InterruptedException {
+  void awaitFollowersEndsOnCatchUpOrTimeout() throws InterruptedException {
     AtomicInteger checks = new AtomicInteger();
     LogPadding.awaitFollowers(() -> checks.incrementAndGet() == 3, Duration.ofMinutes(1));
     assertThat(checks).hasValue(3);
@@ -82,7 +82,7 @@ class LogPaddingIT {
   }
 
   @Test
-  void aFollowerDoesNotFill(@TempDir Path directory) throws IOException {
+  void followerRejectsPadding(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       RaftNode follower = cluster.node(cluster.follower());
       assertThatThrownBy(follower::padLog).isInstanceOf(UnavailableException.class).hasMessage(
@@ -104,7 +104,7 @@ class LogPaddingIT {
         }
         return false;
       } catch (NoSuchFileException _) {
-        // Ratis purges in the background, and renames the segment it closes: the directory is read anew.
+        // Ratis purges and renames segments in the background, so list the directory again.
       }
     }
   }
