@@ -12,10 +12,10 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
   @ArchTest
-  static final ArchRule DEPENDS_ON_JACKSON_CORE_ALONE = classes().should().onlyDependOnClassesThat()
+  static final ArchRule DEPENDS_ONLY_ON_JACKSON_CORE = classes().should().onlyDependOnClassesThat()
       .resideInAnyPackage("java..", "org.jspecify..", "tools.jackson.core..", "io.spike.api..");
 
   @ArchTest
-  static final ArchRule MESSAGES_DO_NOT_KNOW_THEIR_CODECS = noClasses().that().resideInAPackage("io.spike.api")
+  static final ArchRule MESSAGES_DO_NOT_DEPEND_ON_CODECS = noClasses().that().resideInAPackage("io.spike.api")
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.api.wire..", "tools.jackson..");
 }

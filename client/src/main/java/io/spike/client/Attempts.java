@@ -44,10 +44,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attempts implements AutoCloseable {
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
   private static final int OK = 200;
   /** Statuses that several error codes share, or that SPIKE does not use. */
-  private static final Set<Integer> TOLD_BY_BODY = Set.of(403, 410, 423, 429, 507);
+  private static final Set<Integer> CODE_IN_BODY_STATUSES = Set.of(403, 410, 423, 429, 507);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(10), Duration.ofMillis(200)).withJitter(0.5, 1);
 
   private final ClientSettings settings;
@@ -83,24 +83,24 @@ final class Attempts implements AutoCloseable {
   byte[] call(Operation operation, CallOptions options) {
     String requestId = options.requestId();
     if (requestId == null)
-      requestId = freshId();
+      requestId = newRequestId();
     String token = currentToken();
     Duration limit = options.deadline();
     long end = System.nanoTime() + (limit == null ? settings.deadline() : limit).toNanos();
     Call call = new Call(operation, requestId, options, end, token);
-    return observed(call, call::run);
+    return observe(call, call::run);
   }
 
   /**
    * Makes one attempt at one address and returns the response, whatever its status. Throws {@link SpikeException} if
    * there is none.
    */
-  HttpResponse<byte[]> ask(URI address, Operation operation) {
-    String requestId = freshId();
+  HttpResponse<byte[]> sendOnce(URI address, Operation operation) {
+    String requestId = newRequestId();
     String token = settings.addresses().contains(address) ? currentToken() : "";
     long end = System.nanoTime() + settings.attemptTimeout().toNanos();
     Call call = new Call(operation, requestId, CallOptions.DEFAULT, end, token);
-    return observed(call, () -> call.once(address));
+    return observe(call, () -> call.attemptOnce(address));
   }
 
   private String currentToken() {
@@ -116,7 +116,7 @@ final class Attempts implements AutoCloseable {
     return token;
   }
 
-  private <T> T observed(Call call, Supplier<T> work) {
+  private <T> T observe(Call call, Supplier<T> work) {
     long start = System.nanoTime();
     String endpoint = call.operation.endpoint().target();
     try {
@@ -130,12 +130,12 @@ final class Attempts implements AutoCloseable {
   }
 
   /** Generates a unique request ID. */
-  String freshId() {
+  String newRequestId() {
     return idPrefix + idCounter.incrementAndGet();
   }
 
   /** The exception for a 200 response that ended with an error partway through. */
-  static SpikeException ended(ErrorCode code, String text, String requestId) {
+  static SpikeException streamFailure(ErrorCode code, String text, String requestId) {
     Failure failure = new Failure(URI.create(""), text, OK, code, null, Verdict.FINAL, null);
     return new SpikeException(text, kind(code.status(), failure), failure, requestId, false);
   }
@@ -164,8 +164,8 @@ final class Attempts implements AutoCloseable {
     private long retries;
     private int attempts;
     /** The verdict that all addresses share in this round, if any; null before the first attempt. */
-    private @Nullable Verdict unanimous;
-    private boolean mixed;
+    private @Nullable Verdict commonVerdict;
+    private boolean verdictsDiffer;
     /** Empty for none. */
     private String token;
     private boolean tokenReplaced;
@@ -184,7 +184,7 @@ final class Attempts implements AutoCloseable {
         checkOpen();
         URI address = endpoints.next(tried, operation.endpoint().prefersNearestNode());
         if (address == null) {
-          if (last == null || isHopeless())
+          if (last == null || isRetryFutile())
             throw failed(last);
           pauseBetweenRounds(last);
           continue;
@@ -197,10 +197,10 @@ final class Attempts implements AutoCloseable {
           return result.body;
         if (failure.isInvalidToken() && replaceToken(failure))
           continue;
-        note(address, failure);
+        recordFailure(address, failure);
         if (failure.verdict() != Verdict.FINAL)
           checkOpen();
-        if (isOver())
+        if (isBodyConsumed())
           throw failed(failure);
         if (failure.verdict() == Verdict.FINAL)
           throw failed(failure);
@@ -218,7 +218,7 @@ final class Attempts implements AutoCloseable {
       tokenReplaced = true;
       String rejected = token;
       tokens.invalidate(rejected);
-      if (isOver())
+      if (isBodyConsumed())
         return false;
       try {
         token = currentToken();
@@ -252,16 +252,16 @@ final class Attempts implements AutoCloseable {
       return timedOut && 2 * failures.values().stream().filter(Call::isUnreachable).count() > failures.size();
     }
 
-    HttpResponse<byte[]> once(URI address) {
+    HttpResponse<byte[]> attemptOnce(URI address) {
       attempts++;
       try {
         HttpResponse<byte[]> response = transport.send(address, () -> request(address), operation.streamed(),
-            timeoutOfAttempt());
-        endpoints.answered(address);
+            attemptTimeoutNanos());
+        endpoints.responded(address);
         return response;
       } catch (IOException | UnresolvedAddressException e) {
         checkOpen();
-        throw failed(unanswered(address, e));
+        throw failed(noResponse(address, e));
       } catch (InterruptedException e) {
         throw interrupted(address, e);
       }
@@ -277,33 +277,33 @@ final class Attempts implements AutoCloseable {
     }
 
     /** Whether the request body can no longer be resent. */
-    private boolean isOver() {
+    private boolean isBodyConsumed() {
       return operation.streamed() != null && !operation.streamed().canRepeat();
     }
 
     /** The timeout of an attempt; a streamed body is given more time. */
-    private long timeoutOfAttempt() {
+    private long attemptTimeoutNanos() {
       return operation.streamed() != null && operation.streamed().isLarge()
           ? CallOptions.MAX_DEADLINE.toNanos()
           : Math.min(remaining(), settings.attemptTimeout().toNanos());
     }
 
-    private void note(URI address, Failure failure) {
+    private void recordFailure(URI address, Failure failure) {
       tried.add(address);
       if (failure.verdict() == Verdict.UNKNOWN)
         outcomeUnknown = true;
-      if (unanimous == null) {
-        unanimous = failure.verdict();
-      } else if (unanimous != failure.verdict()) {
-        mixed = true;
+      if (commonVerdict == null) {
+        commonVerdict = failure.verdict();
+      } else if (commonVerdict != failure.verdict()) {
+        verdictsDiffer = true;
       }
     }
 
     /** Whether another round would end the same way or cost too much, such as resending a large body for minutes. */
-    private boolean isHopeless() {
+    private boolean isRetryFutile() {
       if (operation.streamed() != null && outcomeUnknown)
         return true;
-      return !mixed && (unanimous == Verdict.UNINITIALIZED || unanimous == Verdict.UNTRUSTED && settings.oneShot());
+      return !verdictsDiffer && (commonVerdict == Verdict.UNINITIALIZED || commonVerdict == Verdict.UNTRUSTED && settings.oneShot());
     }
 
     private void pauseBetweenRounds(Failure last) {
@@ -316,31 +316,31 @@ final class Attempts implements AutoCloseable {
         throw interrupted(last.address(), e);
       }
       tried.clear();
-      unanimous = null;
-      mixed = false;
+      commonVerdict = null;
+      verdictsDiffer = false;
     }
 
     private Result attempt(URI address) {
       attempts++;
       HttpResponse<byte[]> response;
       try {
-        response = transport.send(address, () -> request(address), operation.streamed(), timeoutOfAttempt());
+        response = transport.send(address, () -> request(address), operation.streamed(), attemptTimeoutNanos());
       } catch (IOException | UnresolvedAddressException e) {
-        return new Result(NOTHING, unanswered(address, e));
+        return new Result(EMPTY, noResponse(address, e));
       } catch (InterruptedException e) {
         throw interrupted(address, e);
       }
-      endpoints.answered(address);
+      endpoints.responded(address);
       response.headers().firstValue(Headers.LEADER).ifPresent(endpoints::learnLeader);
       response.headers().firstValue(Headers.MEMBERS).ifPresent(endpoints::learnMembers);
       response.headers().firstValue(Headers.POSITION).ifPresent(this::learnPosition);
       return response.statusCode() == OK
           ? new Result(response.body(), null)
-          : new Result(NOTHING, refused(address, response));
+          : new Result(EMPTY, errorResponse(address, response));
     }
 
     private HttpRequest request(URI address) {
-      long timeout = Math.max(1, timeoutOfAttempt());
+      long timeout = Math.max(1, attemptTimeoutNanos());
       HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(address + operation.target()))
           .timeout(Duration.ofNanos(timeout)).header(Headers.REQUEST_ID, requestId);
       if (!token.isEmpty())
@@ -351,7 +351,7 @@ final class Attempts implements AutoCloseable {
       if (!options.consistency().equals(Consistency.LINEARIZABLE))
         builder.header(Headers.CONSISTENCY, options.consistency().toString());
       StreamedCall streamed = operation.streamed();
-      if (streamed != null && !streamed.sends())
+      if (streamed != null && !streamed.hasBody())
         return builder.version(HttpClient.Version.HTTP_1_1).build();
       if (streamed != null) {
         // A large stream would delay small requests that share its connection.
@@ -428,7 +428,7 @@ final class Attempts implements AutoCloseable {
     };
   }
 
-  private static Failure refused(URI address, HttpResponse<byte[]> response) {
+  private static Failure errorResponse(URI address, HttpResponse<byte[]> response) {
     int status = response.statusCode();
     Reason reason = status == 503 ? Reason.fromWire(response.headers().firstValue(Headers.REASON).orElse(null)) : null;
     Verdict verdict = switch (status) {
@@ -464,37 +464,37 @@ final class Attempts implements AutoCloseable {
   }
 
   private static ErrorCode code(HttpResponse<byte[]> response) {
-    if (!TOLD_BY_BODY.contains(response.statusCode()))
+    if (!CODE_IN_BODY_STATUSES.contains(response.statusCode()))
       return ErrorCode.fromStatus(response.statusCode());
     try {
-      ErrorCode told = EmptyCodecs.ANSWER.decode(response.body()).err();
-      return told == null ? ErrorCode.GEN_GENERAL_FAILURE : told;
+      ErrorCode bodyCode = EmptyCodecs.ANSWER.decode(response.body()).err();
+      return bodyCode == null ? ErrorCode.GEN_GENERAL_FAILURE : bodyCode;
     } catch (BadMessageException _) {
       return ErrorCode.GEN_GENERAL_FAILURE;
     }
   }
 
-  private Failure unanswered(URI address, Exception e) {
+  private Failure noResponse(URI address, Exception e) {
     return switch (e) {
       case HttpConnectTimeoutException _ ->
-        unanswered(address, "did not accept the connection before the timeout", Verdict.ELSEWHERE, e);
-      case HttpTimeoutException _ -> unanswered(address, "did not respond before the timeout", Verdict.UNKNOWN, e);
-      case ConnectException _ -> unanswered(address, "refused the connection", Verdict.ELSEWHERE, e);
-      case UnresolvedAddressException _ -> unanswered(address, "cannot be resolved in DNS", Verdict.ELSEWHERE, e);
+        noResponse(address, "did not accept the connection before the timeout", Verdict.ELSEWHERE, e);
+      case HttpTimeoutException _ -> noResponse(address, "did not respond before the timeout", Verdict.UNKNOWN, e);
+      case ConnectException _ -> noResponse(address, "refused the connection", Verdict.ELSEWHERE, e);
+      case UnresolvedAddressException _ -> noResponse(address, "cannot be resolved in DNS", Verdict.ELSEWHERE, e);
       // The node responded, so the request may have taken effect.
       case SSLPeerUnverifiedException _ ->
-        unanswered(address, "responded, but its certificate is no longer trusted: " + clause(e), Verdict.UNKNOWN, e);
-      case SSLException tls when tokens != null && isRefusal(tls) -> unanswered(address, "failed the TLS handshake: "
-          + clause(e) + "; check the CA bundle, the trust root, and that this port is the token listener",
+        noResponse(address, "responded, but its certificate is no longer trusted: " + describe(e), Verdict.UNKNOWN, e);
+      case SSLException tls when tokens != null && isRefusal(tls) -> noResponse(address, "failed the TLS handshake: "
+          + describe(e) + "; check the CA bundle, the trust root, and that this port is the token listener",
           Verdict.UNTRUSTED, e);
       case SSLException tls when isRefusal(tls) ->
-        unanswered(address, "failed mutual TLS authentication with this client: " + clause(e),
+        noResponse(address, "failed mutual TLS authentication with this client: " + describe(e),
             Verdict.UNTRUSTED, e);
-      default -> unanswered(address, "closed the connection without a response", Verdict.UNKNOWN, e);
+      default -> noResponse(address, "closed the connection without a response", Verdict.UNKNOWN, e);
     };
   }
 
-  private static Failure unanswered(URI address, String text, Verdict verdict, Exception e) {
+  private static Failure noResponse(URI address, String text, Verdict verdict, Exception e) {
     return new Failure(address, text, 0, ErrorCode.GEN_GENERAL_FAILURE, null, verdict, e);
   }
 
@@ -511,7 +511,7 @@ final class Attempts implements AutoCloseable {
   }
 
   /** The innermost message, which comes from our trust manager if it rejected the peer. */
-  private static String clause(Throwable e) {
+  private static String describe(Throwable e) {
     Throwable innermost = e;
     while (innermost.getCause() != null) {
       innermost = innermost.getCause();

@@ -64,13 +64,13 @@ public final class Audit {
     return page;
   }
 
-  /** Passes all matching records to {@code taker}, newest first, until it returns false. */
-  public void query(AuditQuery query, Predicate<AuditRecord> taker) {
+  /** Passes all matching records to {@code consumer}, newest first, until it returns false. */
+  public void query(AuditQuery query, Predicate<AuditRecord> consumer) {
     String next = query.after();
     do {
       AuditPage page = page(query.after(next));
       for (AuditRecord record : page.records()) {
-        if (!taker.test(record))
+        if (!consumer.test(record))
           return;
       }
       next = page.next();
@@ -127,9 +127,9 @@ public final class Audit {
    * @param action {@code read}, {@code write} or {@code list}
    */
   public WhoCanAnswer whoCan(String path, String action) {
-    WhoCanAnswer answer = client.call(AuditEndpoints.AUDIT_WHO_CAN, new WhoCanRequest(path, action));
-    answer.gaps().forEach(gaps);
-    return answer;
+    WhoCanAnswer response = client.call(AuditEndpoints.AUDIT_WHO_CAN, new WhoCanRequest(path, action));
+    response.gaps().forEach(gaps);
+    return response;
   }
 
   /**

@@ -22,7 +22,7 @@ public final class Backups {
    */
   public void save(OutputStream file) throws IOException {
     // Declared with unknown length so that the server gets enough time to write the backup.
-    client.pass(OperatorEndpoints.SAVE_BACKUP, new Upload(InputStream::nullInputStream, -1, true), file);
+    client.stream(OperatorEndpoints.SAVE_BACKUP, new Upload(InputStream::nullInputStream, -1, true), file);
   }
 
   /**

@@ -57,8 +57,8 @@ public record CallOptions(@Nullable String requestId, @Nullable Duration deadlin
   }
 
   /** Returns a copy with the given read consistency. */
-  public CallOptions withConsistency(Consistency wanted) {
-    return new CallOptions(requestId, deadline, wanted, asOf);
+  public CallOptions withConsistency(Consistency requested) {
+    return new CallOptions(requestId, deadline, requested, asOf);
   }
 
   /** Returns a copy that reads as of the given point in time; null for the current state. */

@@ -51,6 +51,6 @@ public final class Changes {
    * @param from as for {@link #watch(String, Position)}; null to start from now
    */
   public Watch watch(String path, @Nullable Position from, Set<Include> include) {
-    return new Watch(attempts, options, path, from, include, StreamedCall.LONGEST_SILENCE);
+    return new Watch(attempts, options, path, from, include, StreamedCall.READ_TIMEOUT);
   }
 }

@@ -23,11 +23,11 @@ final class ConnectionGate {
 
   private static final int HANDSHAKES = 8;
   /** Used when one connection is enough: a second request can proceed while the first awaits a slow response. */
-  private static final int HANDSHAKES_OF_ONE = 2;
+  private static final int MULTIPLEXED_HANDSHAKES = 2;
   private static final int MAX_CONNECTIONS = 1024;
   /** Half of a node's stream limit per connection; the JDK client fails requests above that limit. */
   private static final int STREAMS = 512;
-  private static final int EVERYBODY = 1 << 20;
+  private static final int ALL_PERMITS = 1 << 20;
 
   private final int handshakes;
   private final Semaphore permits;
@@ -39,12 +39,12 @@ final class ConnectionGate {
 
   /** @param multiplexing whether a connection carries concurrent requests */
   ConnectionGate(boolean multiplexing) {
-    this.handshakes = multiplexing ? HANDSHAKES_OF_ONE : HANDSHAKES;
+    this.handshakes = multiplexing ? MULTIPLEXED_HANDSHAKES : HANDSHAKES;
     this.permits = new Semaphore(handshakes, true);
   }
 
   /**
-   * Waits for a permit, which {@link #answered}, {@link #connected} or {@link #unanswered} releases.
+   * Waits for a permit, which {@link #onResponse}, {@link #connected} or {@link #onNoResponse} releases.
    *
    * @param timeout the timeout in nanoseconds
    * @throws IOException on timeout, or if the address failed meanwhile; nothing has been sent
@@ -59,20 +59,20 @@ final class ConnectionGate {
   }
 
   /** Releases a permit after a response. The connection counts as working unless the server closes it. */
-  void answered(HttpResponse<?> answer) {
+  void onResponse(HttpResponse<?> response) {
     silentSince.set(0);
-    if (answer.version() == HttpClient.Version.HTTP_2) {
+    if (response.version() == HttpClient.Version.HTTP_2) {
       permits.release(multiplexed.compareAndSet(false, true) ? 1 + STREAMS - handshakes : 1);
       return;
     }
-    String connection = answer.connectionLabel().orElse("");
-    int turns = 1;
+    String connection = response.connectionLabel().orElse("");
+    int released = 1;
     if (connections.size() < MAX_CONNECTIONS && connections.add(connection))
-      turns++;
-    boolean ends = answer.headers().firstValue("connection").orElse("").equalsIgnoreCase("close");
-    if (ends && connections.remove(connection))
-      turns--;
-    permits.release(turns);
+      released++;
+    boolean closing = response.headers().firstValue("connection").orElse("").equalsIgnoreCase("close");
+    if (closing && connections.remove(connection))
+      released--;
+    permits.release(released);
   }
 
   /** Releases a permit before the response: the address is reachable, but the connection cannot be shared. */
@@ -82,12 +82,12 @@ final class ConnectionGate {
   }
 
   /** Releases a permit after a request that got no response. */
-  void unanswered() {
+  void onNoResponse() {
     permits.release();
   }
 
   /** Whether a request has waited this long without any request getting a response. Idle time does not count. */
-  boolean isMute(Duration silence) {
+  boolean isUnresponsive(Duration silence) {
     long since = silentSince.get();
     return since != 0 && System.nanoTime() - since >= silence.toNanos();
   }
@@ -97,6 +97,6 @@ final class ConnectionGate {
     if (failed)
       return;
     failed = true;
-    permits.release(EVERYBODY);
+    permits.release(ALL_PERMITS);
   }
 }

@@ -31,10 +31,10 @@ final class Endpoints {
 
   /**
    * @param known all members, in the order to try
-   * @param near the members in the client's zone
+   * @param sameZone the members in the client's zone
    * @param text the header value they were parsed from
    */
-  private record Members(List<URI> known, List<URI> near, String text) {}
+  private record Members(List<URI> known, List<URI> sameZone, String text) {}
 
   /**
    * @param leaderFirst whether a known leader is tried first
@@ -70,20 +70,20 @@ final class Endpoints {
   /**
    * The next address not in {@code tried}, or null if none is left.
    *
-   * @param anywhere whether any node can serve the request
+   * @param anyNode whether any node can serve the request
    */
   @Nullable
-  URI next(Set<URI> tried, boolean anywhere) {
+  URI next(Set<URI> tried, boolean anyNode) {
     Members all = members;
-    if (anywhere) {
-      for (URI address : all.near) {
+    if (anyNode) {
+      for (URI address : all.sameZone) {
         if (!tried.contains(address) && !isAvoided(address))
           return address;
       }
     }
-    Leader leading = leader;
-    if (leading != null && !tried.contains(leading.address))
-      return leading.address;
+    Leader currentLeader = leader;
+    if (currentLeader != null && !tried.contains(currentLeader.address))
+      return currentLeader.address;
     URI avoided = null;
     for (URI address : all.known) {
       if (tried.contains(address))
@@ -117,19 +117,19 @@ final class Endpoints {
     if (!leaderFirst || addresses.equals(members.text))
       return;
     Set<URI> all = new LinkedHashSet<>(configured);
-    List<URI> here = new ArrayList<>();
+    List<URI> sameZone = new ArrayList<>();
     for (String member : addresses.split(",")) {
       String[] parts = member.split(";zone=", 2);
       try {
         URI address = parse(parts[0]);
         all.add(address);
         if (parts.length == 2 && parts[1].equals(zone))
-          here.add(address);
+          sameZone.add(address);
       } catch (IllegalArgumentException _) {
         // Skip this address and use the others.
       }
     }
-    members = new Members(List.copyOf(all), List.copyOf(here), addresses);
+    members = new Members(List.copyOf(all), List.copyOf(sameZone), addresses);
   }
 
   /** Records that {@code address} refused the request or did not respond. */
@@ -141,7 +141,7 @@ final class Endpoints {
   }
 
   /** Records that {@code address} responded. */
-  void answered(URI address) {
+  void responded(URI address) {
     if (!failedAt.isEmpty())
       failedAt.remove(address);
   }

@@ -33,84 +33,84 @@ final class Pool {
 
   private static final int RETIRED = Integer.MIN_VALUE;
   private static final Duration MAX_AGE = Duration.ofMinutes(20);
-  private static final int LIFE_PARTS = 3;
+  private static final int LIFETIME_DIVISOR = 3;
   private static final Duration POSTPONED = Duration.ofSeconds(1);
 
   private final HttpClient client;
-  private final Duration longestSilence;
-  private final Consumer<URI> onGone;
+  private final Duration maxSilence;
+  private final Consumer<URI> onUnreachable;
   private final Consumer<Pool> onEnd;
-  private final Map<Way, ConnectionGate> gates = new ConcurrentHashMap<>();
+  private final Map<GateKey, ConnectionGate> gates = new ConcurrentHashMap<>();
   private final AtomicInteger users = new AtomicInteger();
   /** The {@link System#nanoTime} at which to replace this pool; 0 until known. */
   private final AtomicLong due = new AtomicLong();
 
   /** Requests that may share connections. */
-  private record Way(URI address, HttpClient.Version version) {}
+  private record GateKey(URI address, HttpClient.Version version) {}
 
   /**
    * Takes ownership of {@code client}.
    *
-   * @param longestSilence how long an address may leave requests without a response before it is considered dead
-   * @param onGone called with an address that has become unusable
+   * @param maxSilence how long an address may leave requests without a response before it is considered dead
+   * @param onUnreachable called with an address that has become unusable
    * @param onEnd called when the pool has closed, possibly twice
    */
-  Pool(HttpClient client, Duration longestSilence, Consumer<URI> onGone, Consumer<Pool> onEnd) {
+  Pool(HttpClient client, Duration maxSilence, Consumer<URI> onUnreachable, Consumer<Pool> onEnd) {
     this.client = client;
-    this.longestSilence = longestSilence;
-    this.onGone = onGone;
+    this.maxSilence = maxSilence;
+    this.onUnreachable = onUnreachable;
     this.onEnd = onEnd;
   }
 
   /** As {@link Transport#send}. */
   HttpResponse<byte[]> send(URI address, Supplier<HttpRequest> request, HttpResponse.BodyHandler<byte[]> handler,
       @Nullable StreamedCall streamed, long timeout) throws IOException, InterruptedException {
-    Way way = new Way(address, streamed == null ? client.version() : HttpClient.Version.HTTP_1_1);
-    ConnectionGate gate = gates.get(way);
+    GateKey key = new GateKey(address, streamed == null ? client.version() : HttpClient.Version.HTTP_1_1);
+    ConnectionGate gate = gates.get(key);
     if (gate == null)
-      gate = gates.computeIfAbsent(way, Pool::newGate);
+      gate = gates.computeIfAbsent(key, Pool::newGate);
     // Keep half of the timeout for the response: a request sent too late wastes work and has an unknown outcome.
     gate.enter(timeout / 2);
     long entered = System.nanoTime();
-    ConnectionGate ours = gate;
-    AtomicBoolean inside = new AtomicBoolean(true);
+    ConnectionGate enteredGate = gate;
+    AtomicBoolean holdsPermit = new AtomicBoolean(true);
     // A long-running stream releases its permit as soon as it is connected.
     if (streamed != null) {
       streamed.onConnected(() -> {
-        if (inside.getAndSet(false))
-          ours.connected();
+        if (holdsPermit.getAndSet(false))
+          enteredGate.connected();
       });
     }
     try {
       HttpResponse<byte[]> response = client.send(request.get(), handler);
-      if (inside.getAndSet(false))
-        gate.answered(response);
+      if (holdsPermit.getAndSet(false))
+        gate.onResponse(response);
       return response;
     } catch (IOException | UnresolvedAddressException e) {
-      boolean late = e instanceof HttpTimeoutException;
-      boolean mute = late && gate.isMute(longestSilence);
+      boolean timedOut = e instanceof HttpTimeoutException;
+      boolean unresponsive = timedOut && gate.isUnresponsive(maxSilence);
       // A timeout with little time left says nothing about the address, unless no other request gets a response either.
-      if (late ? mute || System.nanoTime() - entered >= longestSilence.toNanos() : isGone(e)) {
-        onGone.accept(address);
-        if (gates.replace(way, gate, newGate(way)))
+      if (timedOut ? unresponsive || System.nanoTime() - entered >= maxSilence.toNanos() : isUnreachable(e)) {
+        onUnreachable.accept(address);
+        if (gates.replace(key, gate, newGate(key)))
           gate.fail();
       }
       // The JDK client resets a stream that timed out but keeps using the connection, which may be dead.
-      if (mute && way.version == HttpClient.Version.HTTP_2 && !(e instanceof HttpConnectTimeoutException))
+      if (unresponsive && key.version == HttpClient.Version.HTTP_2 && !(e instanceof HttpConnectTimeoutException))
         due.set(System.nanoTime() - 1 | 1);
       throw e;
     } finally {
-      if (inside.getAndSet(false))
-        gate.unanswered();
+      if (holdsPermit.getAndSet(false))
+        gate.onNoResponse();
     }
   }
 
-  private static ConnectionGate newGate(Way way) {
-    return new ConnectionGate(way.version == HttpClient.Version.HTTP_2);
+  private static ConnectionGate newGate(GateKey key) {
+    return new ConnectionGate(key.version == HttpClient.Version.HTTP_2);
   }
 
   /** Whether the other connections to the address are probably dead too. One closed connection does not imply that. */
-  private static boolean isGone(Exception e) {
+  private static boolean isUnreachable(Exception e) {
     return e instanceof ConnectException || e instanceof SSLException || e instanceof UnresolvedAddressException;
   }
 
@@ -119,12 +119,12 @@ final class Pool {
    * sharing it would then start handshakes at once, so the pool is replaced earlier and the new one ramps up through
    * its gate.
    */
-  void sawAnswer(HttpResponse<?> answer) {
-    if (answer.version() != HttpClient.Version.HTTP_2 || due.get() != 0)
+  void onResponse(HttpResponse<?> response) {
+    if (response.version() != HttpClient.Version.HTTP_2 || due.get() != 0)
       return;
-    SSLSession session = answer.sslSession().orElseThrow();
-    long life = Math.min(lifeMillis(session.getLocalCertificates()), lifeMillis(peerOf(session)));
-    long age = Math.clamp(life / LIFE_PARTS, 0, MAX_AGE.toMillis());
+    SSLSession session = response.sslSession().orElseThrow();
+    long lifetime = Math.min(lifetimeMillis(session.getLocalCertificates()), lifetimeMillis(peerOf(session)));
+    long age = Math.clamp(lifetime / LIFETIME_DIVISOR, 0, MAX_AGE.toMillis());
     due.compareAndSet(0, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(age) | 1);
   }
 
@@ -136,7 +136,7 @@ final class Pool {
     }
   }
 
-  private static long lifeMillis(Certificate @Nullable [] chain) {
+  private static long lifetimeMillis(Certificate @Nullable [] chain) {
     return chain != null && chain.length > 0 && chain[0] instanceof X509Certificate leaf
         ? leaf.getNotAfter().getTime() - System.currentTimeMillis()
         : Long.MAX_VALUE;

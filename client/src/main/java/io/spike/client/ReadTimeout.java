@@ -19,118 +19,118 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadTimeout<T> implements BodySubscriber<T> {
 
-  private static final ScheduledThreadPoolExecutor CLOCK = clock();
+  private static final ScheduledThreadPoolExecutor TIMER = newTimer();
 
-  private final BodySubscriber<T> taker;
-  private final long silence;
+  private final BodySubscriber<T> downstream;
+  private final long timeoutNanos;
   private @Nullable Subscription subscription;
-  private @Nullable Future<?> nextLook;
-  private long heard;
-  private boolean taking;
-  private boolean over;
+  private @Nullable Future<?> nextCheck;
+  private long lastActivity;
+  private boolean delivering;
+  private boolean finished;
 
-  private ReadTimeout(BodySubscriber<T> taker, long silence) {
-    this.taker = taker;
-    this.silence = silence;
+  private ReadTimeout(BodySubscriber<T> downstream, long timeoutNanos) {
+    this.downstream = downstream;
+    this.timeoutNanos = timeoutNanos;
   }
 
   /** The thread exits when idle, so the executor never needs closing. */
-  private static ScheduledThreadPoolExecutor clock() {
-    ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1,
+  private static ScheduledThreadPoolExecutor newTimer() {
+    ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
         Thread.ofVirtual().name("answers").factory());
-    clock.setRemoveOnCancelPolicy(true);
-    clock.setKeepAliveTime(Duration.ofSeconds(10).toNanos(), TimeUnit.NANOSECONDS);
-    clock.allowCoreThreadTimeOut(true);
-    return clock;
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setKeepAliveTime(Duration.ofSeconds(10).toNanos(), TimeUnit.NANOSECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    return timer;
   }
 
   /**
    * Adds a read timeout to {@code handler}.
    *
-   * @param silence the timeout in nanoseconds
+   * @param timeoutNanos the timeout in nanoseconds
    */
-  static <T> BodyHandler<T> of(BodyHandler<T> handler, long silence) {
-    return info -> new ReadTimeout<>(handler.apply(info), silence);
+  static <T> BodyHandler<T> of(BodyHandler<T> handler, long timeoutNanos) {
+    return info -> new ReadTimeout<>(handler.apply(info), timeoutNanos);
   }
 
   @Override
-  public void onSubscribe(Subscription given) {
+  public void onSubscribe(Subscription upstream) {
     synchronized (this) {
-      subscription = given;
-      heard = System.nanoTime();
+      subscription = upstream;
+      lastActivity = System.nanoTime();
     }
     // Subscribe before the first check: an unsubscribed consumer would ignore the timeout.
-    taker.onSubscribe(given);
+    downstream.onSubscribe(upstream);
     synchronized (this) {
-      if (!over)
-        lookAgain(left());
+      if (!finished)
+        scheduleCheck(remainingNanos());
     }
   }
 
-  private long left() {
-    return taking ? silence : heard + silence - System.nanoTime();
+  private long remainingNanos() {
+    return delivering ? timeoutNanos : lastActivity + timeoutNanos - System.nanoTime();
   }
 
-  private void lookAgain(long nanos) {
-    nextLook = CLOCK.schedule(this::look, nanos, TimeUnit.NANOSECONDS);
+  private void scheduleCheck(long nanos) {
+    nextCheck = TIMER.schedule(this::check, nanos, TimeUnit.NANOSECONDS);
   }
 
-  private void look() {
+  private void check() {
     synchronized (this) {
-      if (over)
+      if (finished)
         return;
-      long left = left();
-      if (left > 0) {
-        lookAgain(left);
+      long remaining = remainingNanos();
+      if (remaining > 0) {
+        scheduleCheck(remaining);
         return;
       }
-      over = true;
+      finished = true;
     }
-    taker.onError(new HttpTimeoutException("timed out reading the response"));
+    downstream.onError(new HttpTimeoutException("timed out reading the response"));
     if (subscription != null)
       subscription.cancel();
   }
 
   @Override
-  public void onNext(List<ByteBuffer> piece) {
+  public void onNext(List<ByteBuffer> buffers) {
     synchronized (this) {
-      if (over)
+      if (finished)
         return;
-      taking = true;
+      delivering = true;
     }
     try {
-      taker.onNext(piece);
+      downstream.onNext(buffers);
     } finally {
       synchronized (this) {
-        taking = false;
-        heard = System.nanoTime();
+        delivering = false;
+        lastActivity = System.nanoTime();
       }
     }
   }
 
   @Override
   public void onError(Throwable failure) {
-    if (isFirstEnd())
-      taker.onError(failure);
+    if (tryFinish())
+      downstream.onError(failure);
   }
 
   @Override
   public void onComplete() {
-    if (isFirstEnd())
-      taker.onComplete();
+    if (tryFinish())
+      downstream.onComplete();
   }
 
-  private synchronized boolean isFirstEnd() {
-    if (over)
+  private synchronized boolean tryFinish() {
+    if (finished)
       return false;
-    over = true;
-    if (nextLook != null)
-      nextLook.cancel(false);
+    finished = true;
+    if (nextCheck != null)
+      nextCheck.cancel(false);
     return true;
   }
 
   @Override
   public CompletionStage<T> getBody() {
-    return taker.getBody();
+    return downstream.getBody();
   }
 }

@@ -310,8 +310,8 @@ public final class SpikeClient implements AutoCloseable {
   }
 
   /** Explains whether an identity may perform an action and why, as of the time in the call options. */
-  public ExplainAnswer explain(ExplainRequest question) {
-    return call(PolicyEndpoints.EXPLAIN, question);
+  public ExplainAnswer explain(ExplainRequest request) {
+    return call(PolicyEndpoints.EXPLAIN, request);
   }
 
   /**
@@ -382,7 +382,7 @@ public final class SpikeClient implements AutoCloseable {
    * @throws IOException if {@code plaintext} cannot be read or {@code blob} cannot be written
    */
   public void encrypt(Upload plaintext, OutputStream blob) throws IOException {
-    pass(CipherEndpoints.ENCRYPT_BYTES, plaintext, blob);
+    stream(CipherEndpoints.ENCRYPT_BYTES, plaintext, blob);
   }
 
   /**
@@ -391,17 +391,17 @@ public final class SpikeClient implements AutoCloseable {
    * @param plaintext receives nothing if the blob has been modified
    */
   public void decrypt(Upload blob, OutputStream plaintext) throws IOException {
-    pass(CipherEndpoints.DECRYPT_BYTES, blob, plaintext);
+    stream(CipherEndpoints.DECRYPT_BYTES, blob, plaintext);
   }
 
-  void pass(Endpoint<byte[], byte[]> endpoint, Upload upload, OutputStream answer) throws IOException {
-    StreamedCall streamed = new StreamedCall(upload, answer);
+  void stream(Endpoint<byte[], byte[]> endpoint, Upload upload, OutputStream response) throws IOException {
+    StreamedCall streamed = new StreamedCall(upload, response);
     try {
       attempts.call(new Operation(endpoint, endpoint.target(), null, streamed), options);
     } catch (SpikeException e) {
-      IOException ours = streamed.failure();
-      if (ours != null)
-        throw ours;
+      IOException localFailure = streamed.failure();
+      if (localFailure != null)
+        throw localFailure;
       throw e;
     }
   }
@@ -526,7 +526,7 @@ public final class SpikeClient implements AutoCloseable {
 
   /** Checks one node's health, without retries. Sealed and leaderless nodes also respond. */
   public HealthAnswer health(URI address) {
-    return decode(attempts.ask(address, new Operation(OperatorEndpoints.HEALTH, null)).body(),
+    return decode(attempts.sendOnce(address, new Operation(OperatorEndpoints.HEALTH, null)).body(),
         OperatorEndpoints.HEALTH.responseCodec());
   }
 

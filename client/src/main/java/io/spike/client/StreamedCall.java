@@ -17,45 +17,45 @@ import org.jspecify.annotations.Nullable;
 /** A call that streams its request and response bodies. Used for one call, whose attempts are sequential. */
 final class StreamedCall {
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] EMPTY = {};
   private static final Upload NO_BODY = new Upload(InputStream::nullInputStream, 0, true);
   private static final int OK = 200;
   /**
    * Bodies of this size or more wait for 100 Continue, so that a rejection can be read before the connection closes.
    */
-  private static final long WORTH_ASKING = 64 * 1024;
+  private static final long EXPECT_CONTINUE_BYTES = 64 * 1024;
   /** The read timeout. The total duration of a response is not limited. */
-  static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
+  static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
   private final Upload upload;
-  private final OutputStream answer;
-  private final Duration silence;
+  private final OutputStream output;
+  private final Duration readTimeout;
   private volatile Runnable connected = () -> {};
   private volatile boolean opened;
-  private volatile boolean begun;
-  private volatile @Nullable IOException ours;
+  private volatile boolean outputStarted;
+  private volatile @Nullable IOException localFailure;
 
-  StreamedCall(Upload upload, OutputStream answer) {
-    this(upload, answer, LONGEST_SILENCE);
+  StreamedCall(Upload upload, OutputStream output) {
+    this(upload, output, READ_TIMEOUT);
   }
 
-  private StreamedCall(Upload upload, OutputStream answer, Duration silence) {
+  private StreamedCall(Upload upload, OutputStream output, Duration readTimeout) {
     this.upload = upload;
-    this.answer = answer;
-    this.silence = silence;
+    this.output = output;
+    this.readTimeout = readTimeout;
   }
 
   /**
    * Creates a call without a request body.
    *
-   * @param silence the read timeout
+   * @param readTimeout the read timeout
    */
-  static StreamedCall receiving(OutputStream answer, Duration silence) {
-    return new StreamedCall(NO_BODY, answer, silence);
+  static StreamedCall receiving(OutputStream output, Duration readTimeout) {
+    return new StreamedCall(NO_BODY, output, readTimeout);
   }
 
   /** Whether the request has a body, and so is a POST. */
-  boolean sends() {
+  boolean hasBody() {
     return upload != NO_BODY;
   }
 
@@ -78,26 +78,26 @@ final class StreamedCall {
 
   /** Whether the body is large enough to wait for 100 Continue. */
   boolean isLarge() {
-    return upload.length() < 0 || upload.length() > WORTH_ASKING;
+    return upload.length() < 0 || upload.length() > EXPECT_CONTINUE_BYTES;
   }
 
   /** Streams the body of a 200 response and buffers any other. The read timeout applies to both. */
-  BodyHandler<byte[]> answers(BodyHandler<byte[]> others) {
+  BodyHandler<byte[]> responseHandler(BodyHandler<byte[]> errorHandler) {
     return ReadTimeout.of(info -> {
       connected.run();
-      return info.statusCode() == OK ? passing() : others.apply(info);
-    }, silence.toNanos());
+      return info.statusCode() == OK ? streamingSubscriber() : errorHandler.apply(info);
+    }, readTimeout.toNanos());
   }
 
   /** Whether a retry is possible: no output has been written and the input can be resent. */
   boolean canRepeat() {
-    return ours == null && !begun && (!opened || upload.repeatable());
+    return localFailure == null && !outputStarted && (!opened || upload.repeatable());
   }
 
   /** The local error from reading the input or writing the output; null if none. */
   @Nullable
   IOException failure() {
-    return ours;
+    return localFailure;
   }
 
   private InputStream open() {
@@ -107,7 +107,7 @@ final class StreamedCall {
     try {
       in = upload.source().open();
     } catch (IOException e) {
-      ours = e;
+      localFailure = e;
       throw new UncheckedIOException(e);
     }
     return new FilterInputStream(in) {
@@ -116,26 +116,26 @@ final class StreamedCall {
         try {
           return super.read(into, offset, length);
         } catch (IOException e) {
-          ours = e;
+          localFailure = e;
           throw e;
         }
       }
     };
   }
 
-  private BodySubscriber<byte[]> passing() {
-    return BodySubscribers.mapping(BodySubscribers.ofByteArrayConsumer(this::pass), _ -> NOTHING);
+  private BodySubscriber<byte[]> streamingSubscriber() {
+    return BodySubscribers.mapping(BodySubscribers.ofByteArrayConsumer(this::writeChunk), _ -> EMPTY);
   }
 
-  private void pass(Optional<byte[]> bytes) {
+  private void writeChunk(Optional<byte[]> bytes) {
     if (bytes.isEmpty()) {
       return;
     }
-    begun = true;
+    outputStarted = true;
     try {
-      answer.write(bytes.get());
+      output.write(bytes.get());
     } catch (IOException e) {
-      ours = e;
+      localFailure = e;
       throw new UncheckedIOException(e);
     }
   }

@@ -24,30 +24,30 @@ import java.util.function.Consumer;
 final class TenantFile {
 
   private static final byte[] FORM = "spike tenant 1\n".getBytes(UTF_8);
-  private static final int LONGEST_KEY = 200;
-  private static final int LARGEST_PART = 2 << 20;
+  private static final int MAX_KEY_LENGTH = 200;
+  private static final int MAX_CHUNK_LENGTH = 2 << 20;
 
   private TenantFile() {}
 
-  static Tenants.Exported write(Tenants tenants, String name, String taker, OutputStream file) throws IOException {
+  static Tenants.Exported write(Tenants tenants, String name, String importKey, OutputStream file) throws IOException {
     DataOutputStream out = new DataOutputStream(file);
     long secrets = 0;
     long versions = 0;
     List<TenantImportAnswer.Loss> notCarried = new ArrayList<>();
     String next = "";
     do {
-      TenantExportAnswer answer = tenants.export(new TenantExportRequest(name, taker, next));
-      byte[] part = answer.part() == null ? new byte[0] : answer.part();
+      TenantExportAnswer response = tenants.export(new TenantExportRequest(name, importKey, next));
+      byte[] part = response.part() == null ? new byte[0] : response.part();
       if (next.isEmpty()) {
         out.write(FORM);
-        out.write((taker + "\n").getBytes(UTF_8));
+        out.write((importKey + "\n").getBytes(UTF_8));
       }
       out.writeInt(part.length);
       out.write(part);
-      secrets += answer.secrets();
-      versions += answer.versions();
-      notCarried.addAll(answer.notCarried());
-      next = answer.next();
+      secrets += response.secrets();
+      versions += response.versions();
+      notCarried.addAll(response.notCarried());
+      next = response.next();
     } while (!next.isEmpty());
     out.flush();
     return new Tenants.Exported(secrets, versions, List.copyOf(notCarried));
@@ -59,25 +59,25 @@ final class TenantFile {
     if (!Arrays.equals(in.readNBytes(FORM.length), FORM)) {
       throw new IOException("the file was not written by 'spike tenant export'");
     }
-    String taker = line(in);
-    String here = tenants.importKey();
-    if (!taker.equals(here)) {
+    String importKey = line(in);
+    String localKey = tenants.importKey();
+    if (!importKey.equals(localKey)) {
       throw new IOException(
-          "the file is encrypted for import key " + taker + ", but this cluster's import key is " + here);
+          "the file is encrypted for import key " + importKey + ", but this cluster's import key is " + localKey);
     }
     String signer = logKey;
     String id = "";
     boolean last = false;
     try {
       for (long number = 0; !last; number++) {
-        TenantImportAnswer taken = tenants.take(new TenantImportRequest(part(in), signer, dryRun));
-        if (taken.number() != number || !id.isEmpty() && !id.equals(taken.file())) {
+        TenantImportAnswer imported = tenants.take(new TenantImportRequest(part(in), signer, dryRun));
+        if (imported.number() != number || !id.isEmpty() && !id.equals(imported.file())) {
           throw new IOException("chunk " + number + " of the file is out of place");
         }
-        id = taken.file();
-        signer = taken.logKey();
-        last = taken.last();
-        each.accept(taken);
+        id = imported.file();
+        signer = imported.logKey();
+        last = imported.last();
+        each.accept(imported);
       }
     } catch (EOFException e) {
       throw new IOException("the file is truncated", e);
@@ -86,7 +86,7 @@ final class TenantFile {
 
   private static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
-    for (int c = in.read(); c >= 0 && c != '\n' && line.length() < LONGEST_KEY; c = in.read()) {
+    for (int c = in.read(); c >= 0 && c != '\n' && line.length() < MAX_KEY_LENGTH; c = in.read()) {
       line.append((char) c);
     }
     return line.toString();
@@ -94,7 +94,7 @@ final class TenantFile {
 
   private static byte[] part(DataInputStream in) throws IOException {
     int length = in.readInt();
-    if (length < 1 || length > LARGEST_PART) {
+    if (length < 1 || length > MAX_CHUNK_LENGTH) {
       throw new IOException("the file contains a chunk with an invalid length");
     }
     byte[] part = new byte[length];

@@ -195,12 +195,12 @@ public final class Tenants {
    * Exports a tenant's current state to a file that only the destination cluster can decrypt. Holds one chunk in memory
    * at a time.
    *
-   * @param taker the destination cluster's {@link #importKey}
+   * @param importKey the destination cluster's {@link #importKey}
    * @param file receives the export and is not closed; holds partial output if this method throws
    * @throws IOException if {@code file} cannot be written
    */
-  public Exported export(String name, String taker, OutputStream file) throws IOException {
-    return TenantFile.write(this, name, taker, file);
+  public Exported export(String name, String importKey, OutputStream file) throws IOException {
+    return TenantFile.write(this, name, importKey, file);
   }
 
   /** Exports one chunk of a tenant. */

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class Transport implements AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
-  private static final long MAX_ANSWER_BYTES = 256L * 1024 * 1024;
-  private static final HttpResponse.BodyHandler<byte[]> WHOLE = HttpResponse.BodyHandlers
-      .limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES);
+  private static final long MAX_RESPONSE_BYTES = 256L * 1024 * 1024;
+  private static final HttpResponse.BodyHandler<byte[]> BUFFERED = HttpResponse.BodyHandlers
+      .limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES);
 
   private interface ServerVerifier {
     SpiffeId verifyServer(SSLSession session) throws PeerRefusedException;
@@ -43,7 +43,7 @@ final class Transport implements AutoCloseable {
 
   private final ClientSettings settings;
   private final Function<HttpClient.Builder, HttpClient> build;
-  private final Consumer<URI> onGone;
+  private final Consumer<URI> onUnreachable;
   private final ServerVerifier verifier;
   private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
   private final Consumer<Identity> rotation = _ -> rotate();
@@ -54,12 +54,12 @@ final class Transport implements AutoCloseable {
 
   /**
    * @param build creates the JDK clients
-   * @param onGone called with an address that has become unusable
+   * @param onUnreachable called with an address that has become unusable
    */
-  Transport(ClientSettings settings, Function<HttpClient.Builder, HttpClient> build, Consumer<URI> onGone) {
+  Transport(ClientSettings settings, Function<HttpClient.Builder, HttpClient> build, Consumer<URI> onUnreachable) {
     this.settings = settings;
     this.build = build;
-    this.onGone = onGone;
+    this.onUnreachable = onUnreachable;
     this.verifier = settings.credentials() instanceof Credentials.Token token
         ? token.bundle()::verifyServer
         : new PeerVerifier(settings.identity())::verifyServer;
@@ -80,14 +80,14 @@ final class Transport implements AutoCloseable {
       throws IOException, InterruptedException {
     Pool pool = acquire();
     try {
-      HttpResponse<byte[]> answer = pool.send(address, request,
-          streamed == null ? ReadTimeout.of(WHOLE, timeout) : streamed.answers(WHOLE), streamed, timeout);
-      check(answer);
-      pool.sawAnswer(answer);
-      return answer;
+      HttpResponse<byte[]> response = pool.send(address, request,
+          streamed == null ? ReadTimeout.of(BUFFERED, timeout) : streamed.responseHandler(BUFFERED), streamed, timeout);
+      check(response);
+      pool.onResponse(response);
+      return response;
     } catch (SSLPeerUnverifiedException e) {
       replace(pool);
-      onGone.accept(address);
+      onUnreachable.accept(address);
       throw e;
     } finally {
       pool.release();
@@ -95,9 +95,9 @@ final class Transport implements AutoCloseable {
   }
 
   /** Verifies the peer on every response, because a connection can outlive the trust established at its handshake. */
-  private void check(HttpResponse<byte[]> answer) throws SSLPeerUnverifiedException {
+  private void check(HttpResponse<byte[]> response) throws SSLPeerUnverifiedException {
     try {
-      SpiffeId peer = verifier.verifyServer(answer.sslSession().orElseThrow());
+      SpiffeId peer = verifier.verifyServer(response.sslSession().orElseThrow());
       if (!settings.isNexus().test(peer))
         throw new PeerRefusedException(peer + " is not a Nexus identity");
     } catch (PeerRefusedException e) {
@@ -169,7 +169,7 @@ final class Transport implements AutoCloseable {
     Duration limit = settings.attemptTimeout();
     Duration silence = limit.compareTo(CONNECT_TIMEOUT) < 0 ? limit : CONNECT_TIMEOUT;
     // The JDK client's timers fire up to a millisecond early.
-    Pool pool = new Pool(client, silence.minusMillis(1), onGone, pools::remove);
+    Pool pool = new Pool(client, silence.minusMillis(1), onUnreachable, pools::remove);
     pools.add(pool);
     return pool;
   }

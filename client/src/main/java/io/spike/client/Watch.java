@@ -48,41 +48,41 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Watch implements AutoCloseable {
 
-  private static final int AHEAD = 1000;
+  private static final int QUEUE_CAPACITY = 1000;
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(5));
-  private static final long LOOK_MILLIS = 200;
+  private static final long POLL_MILLIS = 200;
   private static final String ENDED = "read access to all watched paths was revoked at position ";
   /** Marks the end of the queue. */
-  private static final Arrived END = new Arrived(null, null);
+  private static final QueueItem END = new QueueItem(null, null);
 
   private final Attempts attempts;
   private final CallOptions options;
   private final String path;
   private final String include;
-  private final Duration silence;
-  private final BlockingQueue<Arrived> arrived = new ArrayBlockingQueue<>(AHEAD);
+  private final Duration readTimeout;
+  private final BlockingQueue<QueueItem> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Thread thread;
   /** The last position received; confined to the receiving thread. */
-  private @Nullable Position heard;
-  /** The time up to which expiries at {@link #heard} have arrived; null if unknown. */
+  private @Nullable Position lastReceived;
+  /** The time up to which expiries at {@link #lastReceived} have arrived; null if unknown. */
   private @Nullable Instant since;
   /** The last position consumed. */
   private volatile @Nullable Position position;
   private volatile boolean closed;
   private volatile @Nullable SpikeException reconnectFailure;
 
-  private record Arrived(@Nullable Change change, @Nullable SpikeException failure) {}
+  private record QueueItem(@Nullable Change change, @Nullable SpikeException failure) {}
 
-  /** @param silence the read timeout; nodes send a heartbeat every 10 s */
+  /** @param readTimeout the read timeout; nodes send a heartbeat every 10 s */
   Watch(Attempts attempts, CallOptions options, String path, @Nullable Position from, Set<Changes.Include> include,
-      Duration silence) {
+      Duration readTimeout) {
     this.include = include.stream().sorted().map(kind -> kind.name().toLowerCase(Locale.ROOT))
         .collect(Collectors.joining(","));
-    this.silence = silence;
+    this.readTimeout = readTimeout;
     this.attempts = attempts;
     this.options = options;
     this.path = path;
-    this.heard = from;
+    this.lastReceived = from;
     this.position = from;
     this.thread = Thread.ofVirtual().name("watch").start(this::listen);
   }
@@ -98,14 +98,14 @@ public final class Watch implements AutoCloseable {
   public @Nullable Change next() {
     try {
       while (true) {
-        Arrived next = arrived.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        QueueItem next = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
         if (next == null && !closed)
           continue;
         if (next == null)
           return null;
         if (next == END || next.failure != null) {
           // Put it back so that later calls get the same result.
-          arrived.add(next);
+          queue.add(next);
           if (next.failure != null)
             throw next.failure;
           return null;
@@ -147,32 +147,32 @@ public final class Watch implements AutoCloseable {
 
   private void listen() {
     try {
-      boolean begun = false;
+      boolean connectedOnce = false;
       long retries = 0;
       while (!closed && !attempts.isClosed()) {
         Lines lines = new Lines();
-        String id = options.requestId() == null ? attempts.freshId() : options.requestId();
+        String id = options.requestId() == null ? attempts.newRequestId() : options.requestId();
         SpikeException failure = null;
         try {
-          attempts.call(new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, silence)),
+          attempts.call(new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, readTimeout)),
               options.withRequestId(id));
         } catch (SpikeException e) {
-          failure = !lines.any && (!begun || isFinal(e)) ? e : null;
-          reconnectFailure = lines.any ? null : e;
+          failure = !lines.received && (!connectedOnce || isFinal(e)) ? e : null;
+          reconnectFailure = lines.received ? null : e;
         } catch (RuntimeException | Error e) {
           // Otherwise the consumer would wait forever.
           failure = broken(e, id);
         }
         WatchEnd end = lines.end;
         if (end != null)
-          failure = Attempts.ended(end.err(), ENDED + end.position(), id);
+          failure = Attempts.streamFailure(end.err(), ENDED + end.position(), id);
         // A failure caused by closing the client is not reported.
         if (failure != null && !attempts.isClosed()) {
-          put(new Arrived(null, failure));
+          put(new QueueItem(null, failure));
           return;
         }
-        begun |= lines.any;
-        retries = lines.any ? 0 : retries + 1;
+        connectedOnce |= lines.received;
+        retries = lines.received ? 0 : retries + 1;
         Thread.sleep(BACKOFF.delay(retries));
       }
       put(END);
@@ -198,18 +198,18 @@ public final class Watch implements AutoCloseable {
       query.add("include=" + include);
     if (!path.isEmpty())
       query.add("path=" + URLEncoder.encode(path, UTF_8));
-    if (heard != null)
-      query.add("from=" + heard);
+    if (lastReceived != null)
+      query.add("from=" + lastReceived);
     if (since != null)
       query.add("since=" + since);
     return Routes.WATCH + query;
   }
 
   /** Waits for space in the queue, or until the watch is closed. */
-  private void put(Arrived next) throws InterruptedIOException {
+  private void put(QueueItem next) throws InterruptedIOException {
     try {
       while (!closed) {
-        if (arrived.offer(next, LOOK_MILLIS, TimeUnit.MILLISECONDS))
+        if (queue.offer(next, POLL_MILLIS, TimeUnit.MILLISECONDS))
           return;
       }
     } catch (InterruptedException _) {
@@ -222,7 +222,7 @@ public final class Watch implements AutoCloseable {
   private final class Lines extends OutputStream {
 
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-    private volatile boolean any;
+    private volatile boolean received;
     private volatile @Nullable WatchEnd end;
 
     @Override
@@ -232,19 +232,19 @@ public final class Watch implements AutoCloseable {
         return;
       }
       try {
-        WatchLine told = WatchCodecs.LINE.decode(line.toByteArray());
+        WatchLine decoded = WatchCodecs.LINE.decode(line.toByteArray());
         line.reset();
-        any = true;
+        received = true;
         reconnectFailure = null;
-        switch (told) {
-          case Change change -> put(new Arrived(change, null));
+        switch (decoded) {
+          case Change change -> put(new QueueItem(change, null));
           case WatchEnd last -> end = last;
         }
-        if (told instanceof Change mark && mark.isNone() && !mark.time().equals(SecretMetadata.ZERO_TIME))
+        if (decoded instanceof Change mark && mark.isNone() && !mark.time().equals(SecretMetadata.ZERO_TIME))
           since = mark.time();
-        else if (!told.position().equals(heard))
+        else if (!decoded.position().equals(lastReceived))
           since = null;
-        heard = told.position();
+        lastReceived = decoded.position();
       } catch (BadMessageException e) {
         throw new IOException("cannot parse a watch event", e);
       }

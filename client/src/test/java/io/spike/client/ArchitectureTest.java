@@ -11,7 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
   @ArchTest
-  static final ArchRule DEPENDS_ON_API_AND_IDENTITY_ALONE = classes().that()
+  static final ArchRule DEPENDS_ONLY_ON_API_AND_IDENTITY = classes().that()
       .resideOutsideOfPackage("io.spike.client.integration").should().onlyDependOnClassesThat()
       .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "io.spike.api..", "io.spike.identity",
           "io.spike.client", "io.spike.client.audit");

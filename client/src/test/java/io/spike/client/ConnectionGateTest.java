@@ -85,7 +85,7 @@ class ConnectionGateTest {
         thread.join();
       }
       assertThat(node.seen).hasSize(callers + 1);
-      assertThat(node.seen.stream().map(FakeNode.Seen::port).distinct()).hasSize(1);
+      assertThat(node.seen.stream().map(FakeNode.RecordedRequest::port).distinct()).hasSize(1);
     }
   }
 
@@ -182,15 +182,15 @@ class ConnectionGateTest {
   @Test
   void addressIsUnresponsiveOnlyWhileRequestIsPending() throws Exception {
     ConnectionGate gate = new ConnectionGate(true);
-    assertThat(gate.isMute(Duration.ZERO)).isFalse();
+    assertThat(gate.isUnresponsive(Duration.ZERO)).isFalse();
     gate.enter(0);
-    assertThat(gate.isMute(Duration.ZERO)).isTrue();
-    assertThat(gate.isMute(Duration.ofHours(1))).isFalse();
+    assertThat(gate.isUnresponsive(Duration.ZERO)).isTrue();
+    assertThat(gate.isUnresponsive(Duration.ofHours(1))).isFalse();
     gate.connected();
-    assertThat(gate.isMute(Duration.ZERO)).isFalse();
+    assertThat(gate.isUnresponsive(Duration.ZERO)).isFalse();
     gate.enter(0);
-    gate.unanswered();
-    assertThat(gate.isMute(Duration.ZERO)).isTrue();
+    gate.onNoResponse();
+    assertThat(gate.isUnresponsive(Duration.ZERO)).isTrue();
   }
 
   @Test
@@ -200,16 +200,16 @@ class ConnectionGateTest {
       gate.enter(0);
     }
     assertThatThrownBy(() -> gate.enter(0)).isInstanceOf(HttpConnectTimeoutException.class);
-    CountDownLatch told = new CountDownLatch(1);
+    CountDownLatch failed = new CountDownLatch(1);
     Thread waiting = Thread.startVirtualThread(() -> assertThatThrownBy(() -> {
       try {
         gate.enter(TimeUnit.SECONDS.toNanos(20));
       } finally {
-        told.countDown();
+        failed.countDown();
       }
     }).isInstanceOf(ConnectException.class));
     gate.fail();
-    assertThat(told.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(failed.await(10, TimeUnit.SECONDS)).isTrue();
     waiting.join();
   }
 

@@ -94,7 +94,7 @@ class EndpointsTest {
     try {
       for (int round = 0; round < 300_000; round++) {
         endpoints.failed(C);
-        endpoints.answered(C);
+        endpoints.responded(C);
         endpoints.learnLeader("https://c:1");
         assertThat(endpoints.next(Set.of(), false)).isEqualTo(C);
       }
@@ -107,7 +107,7 @@ class EndpointsTest {
   @Test
   void recoveredAddressRegainsItsPosition() {
     endpoints.failed(A);
-    endpoints.answered(A);
+    endpoints.responded(A);
     assertThat(round()).containsExactly(A, B, C);
   }
 

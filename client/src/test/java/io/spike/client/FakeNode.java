@@ -32,7 +32,7 @@ final class FakeNode implements AutoCloseable {
   private static final int MAX_BODY = 1 << 20;
 
   /** A received request and its source port. */
-  record Seen(String target, String requestId, String body, String asOf, String consistency, int port,
+  record RecordedRequest(String target, String requestId, String body, String asOf, String consistency, int port,
       String authorization) {}
 
   /**
@@ -57,8 +57,8 @@ final class FakeNode implements AutoCloseable {
       return new Reply(0, "", Map.of());
     }
 
-    static Reply endless(String beginning) {
-      return new Reply(-200, beginning, Map.of());
+    static Reply endless(String prefix) {
+      return new Reply(-200, prefix, Map.of());
     }
 
     /** Sends one character every 100 ms. */
@@ -77,39 +77,39 @@ final class FakeNode implements AutoCloseable {
     }
   }
 
-  final List<Seen> seen = new CopyOnWriteArrayList<>();
+  final List<RecordedRequest> seen = new CopyOnWriteArrayList<>();
   private final DevSvidSource source;
   private final MtlsServer server;
-  private volatile Function<Seen, Reply> script;
+  private volatile Function<RecordedRequest, Reply> script;
 
   private FakeNode(DevAuthority authority, SpiffeId id, Duration connectionAge, boolean acceptsTokens,
-      Function<Seen, Reply> script)
+      Function<RecordedRequest, Reply> script)
       throws IOException {
     this.script = script;
     this.source = authority.svidSource(id);
     MtlsServer.Settings settings = MtlsServer.Settings.of("fake", new InetSocketAddress("127.0.0.1", 0), source,
         peer -> true, MAX_BODY).withGracePeriod(GRACE).withMaxConnectionAge(connectionAge);
-    this.server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new Answering());
+    this.server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new ScriptedHandler());
   }
 
-  static FakeNode start(DevAuthority authority, Function<Seen, Reply> script) throws IOException {
+  static FakeNode start(DevAuthority authority, Function<RecordedRequest, Reply> script) throws IOException {
     return new FakeNode(authority, NEXUS, Duration.ofMinutes(30), false, script);
   }
 
-  static FakeNode start(DevAuthority authority, SpiffeId id, Function<Seen, Reply> script) throws IOException {
+  static FakeNode start(DevAuthority authority, SpiffeId id, Function<RecordedRequest, Reply> script) throws IOException {
     return new FakeNode(authority, id, Duration.ofMinutes(30), false, script);
   }
 
-  static FakeNode tokenListener(DevAuthority authority, SpiffeId id, Function<Seen, Reply> script) throws IOException {
+  static FakeNode tokenListener(DevAuthority authority, SpiffeId id, Function<RecordedRequest, Reply> script) throws IOException {
     return new FakeNode(authority, id, Duration.ofMinutes(30), true, script);
   }
 
-  static FakeNode shortLived(DevAuthority authority, Duration connectionAge, Function<Seen, Reply> script)
+  static FakeNode shortLived(DevAuthority authority, Duration connectionAge, Function<RecordedRequest, Reply> script)
       throws IOException {
     return new FakeNode(authority, NEXUS, connectionAge, false, script);
   }
 
-  void script(Function<Seen, Reply> next) {
+  void script(Function<RecordedRequest, Reply> next) {
     script = next;
   }
 
@@ -118,7 +118,7 @@ final class FakeNode implements AutoCloseable {
   }
 
   List<String> requestIds() {
-    return seen.stream().map(Seen::requestId).toList();
+    return seen.stream().map(RecordedRequest::requestId).toList();
   }
 
   @Override
@@ -127,12 +127,12 @@ final class FakeNode implements AutoCloseable {
     source.close();
   }
 
-  private final class Answering extends Handler.Abstract {
+  private final class ScriptedHandler extends Handler.Abstract {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
       String id = request.getHeaders().get(Headers.REQUEST_ID);
-      Seen call = new Seen(request.getHttpURI().getPathQuery(), id == null ? "" : id,
+      RecordedRequest call = new RecordedRequest(request.getHttpURI().getPathQuery(), id == null ? "" : id,
           new String(MtlsRequest.readBody(request), StandardCharsets.UTF_8),
           String.valueOf(request.getHeaders().get(Headers.AS_OF)),
           String.valueOf(request.getHeaders().get(Headers.CONSISTENCY)), Request.getRemotePort(request),

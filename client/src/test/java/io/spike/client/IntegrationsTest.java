@@ -49,7 +49,7 @@ class IntegrationsTest {
       await().atMost(TIMEOUT).until(() -> authority.x509Bundle().equals(identity.current().bundles().get("spike.ist")));
       client.put("a", null);
 
-      assertThat(node.seen.stream().map(FakeNode.Seen::port).distinct()).as("connections").hasSize(2);
+      assertThat(node.seen.stream().map(FakeNode.RecordedRequest::port).distinct()).as("connections").hasSize(2);
       assertThatThrownBy(() -> JavaSpiffeSource.of(x509, "other.example"))
           .hasMessageContaining("no bundle for trust domain other.example");
     }

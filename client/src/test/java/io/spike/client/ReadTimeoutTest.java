@@ -18,12 +18,12 @@ class ReadTimeoutTest {
   @Test
   void expiredResponseFailsOnlyAfterSubscription() {
     // The second timeout is processed after any work that the first has already started.
-    Taker first = new Taker(() -> expectEnd(new Taker(() -> {})));
-    expectEnd(first);
+    StrictSubscriber first = new StrictSubscriber(() -> assertTimesOut(new StrictSubscriber(() -> {})));
+    assertTimesOut(first);
   }
 
-  private static void expectEnd(Taker taker) {
-    BodySubscriber<byte[]> limited = ReadTimeout.of(_ -> taker, 0).apply(null);
+  private static void assertTimesOut(StrictSubscriber subscriber) {
+    BodySubscriber<byte[]> limited = ReadTimeout.of(_ -> subscriber, 0).apply(null);
     limited.onSubscribe(new Subscription() {
       @Override
       public void request(long pieces) {}
@@ -36,13 +36,13 @@ class ReadTimeoutTest {
   }
 
   /** Ignores signals that arrive before its subscription, as the JDK's subscribers do. */
-  private static final class Taker implements BodySubscriber<byte[]> {
+  private static final class StrictSubscriber implements BodySubscriber<byte[]> {
 
     private final Runnable before;
     private final CompletableFuture<byte[]> body = new CompletableFuture<>();
     private volatile boolean subscribed;
 
-    Taker(Runnable before) {
+    StrictSubscriber(Runnable before) {
       this.before = before;
     }
 

@@ -101,7 +101,7 @@ class RotationIT {
         thread.join();
       }
       assertThat(node.requestIds().stream().distinct()).hasSize(calls.get());
-      assertThat(node.seen.stream().map(FakeNode.Seen::port).distinct().count()).isBetween(2L, 8L);
+      assertThat(node.seen.stream().map(FakeNode.RecordedRequest::port).distinct().count()).isBetween(2L, 8L);
     }
   }
 

@@ -304,7 +304,7 @@ class SpikeClientTest {
     assertThat(failureOf(() -> hurried.put("a", null)).outcomeUnknown()).isTrue();
     client.list();
     assertThat(second.seen).isEmpty();
-    assertThat(first.seen.stream().map(FakeNode.Seen::port).distinct()).hasSize(1);
+    assertThat(first.seen.stream().map(FakeNode.RecordedRequest::port).distinct()).hasSize(1);
   }
 
   @Test
@@ -334,14 +334,14 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void silentConnectionIsReplaced(int answersBefore) throws IOException {
+  void silentConnectionIsReplaced(int earlierResponses) throws IOException {
     Set<Integer> ports = ConcurrentHashMap.newKeySet();
     FakeNode node = keep(FakeNode.start(AUTHORITY, seen -> {
       ports.add(seen.port());
       return ports.size() > 1 || seen.target().endsWith("=list") ? Reply.ok("{}") : Reply.silence();
     }));
     SpikeClient client = client(node.address());
-    for (int answer = 0; answer < answersBefore; answer++) {
+    for (int response = 0; response < earlierResponses; response++) {
       client.list();
     }
     client.put("a", null);
@@ -502,10 +502,10 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
-  void liveNodeErrorIsPreferredOverRefusedConnection(int place) throws IOException {
+  void liveNodeErrorIsPreferredOverRefusedConnection(int index) throws IOException {
     List<URI> addresses = new ArrayList<>(List.of(closedPort(), closedPort()));
     FakeNode survivor = node(Reply.notReady(Reason.NO_LEADER).with(Headers.MESSAGE, "no leader is known"));
-    addresses.add(place, survivor.address());
+    addresses.add(index, survivor.address());
     SpikeException failure = failureOf(() -> client(Duration.ofSeconds(2), addresses.toArray(URI[]::new)).list());
     assertThat(failure.kind()).isEqualTo(SpikeException.Kind.NOT_READY);
     assertThat(failure).hasMessageEndingWith("no leader is known");

@@ -31,7 +31,7 @@ class StreamedCallTest {
   private static final byte[] TEXT = "x".repeat(200_000).getBytes(UTF_8);
 
   private final AtomicInteger opened = new AtomicInteger();
-  private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream response = new ByteArrayOutputStream();
   private FakeNode first;
   private FakeNode second;
   private DevSvidSource source;
@@ -64,10 +64,10 @@ class StreamedCallTest {
 
   @Test
   void streamsBodiesOfKnownAndUnknownLength() throws IOException {
-    client.encrypt(upload(TEXT.length, true), answer);
-    client.decrypt(upload(-1, false), answer);
-    client.encrypt(new Upload(InputStream::nullInputStream, 0, true), answer);
-    assertThat(answer).hasToString("of the first".repeat(3));
+    client.encrypt(upload(TEXT.length, true), response);
+    client.decrypt(upload(-1, false), response);
+    client.encrypt(new Upload(InputStream::nullInputStream, 0, true), response);
+    assertThat(response).hasToString("of the first".repeat(3));
     assertThat(first.seen).extracting(seen -> seen.target() + " " + seen.body().length())
         .containsExactly("/v1/cipher/encrypt 200000", "/v1/cipher/decrypt 200000", "/v1/cipher/encrypt 0");
   }
@@ -75,8 +75,8 @@ class StreamedCallTest {
   @Test
   void repeatableUploadFailsOver() throws IOException {
     first.script(_ -> Reply.notReady(Reason.SEALED));
-    client.encrypt(upload(TEXT.length, true), answer);
-    assertThat(answer).hasToString("of the second");
+    client.encrypt(upload(TEXT.length, true), response);
+    assertThat(response).hasToString("of the second");
     assertThat(opened).hasValue(2);
     assertThat(second.seen.getFirst().body()).hasSize(TEXT.length);
   }
@@ -84,17 +84,17 @@ class StreamedCallTest {
   @Test
   void nonRepeatableUploadIsSentOnce() {
     first.script(_ -> Reply.notReady(Reason.SEALED));
-    assertThatThrownBy(() -> client.encrypt(upload(-1, false), answer)).isInstanceOf(SpikeException.class);
+    assertThatThrownBy(() -> client.encrypt(upload(-1, false), response)).isInstanceOf(SpikeException.class);
     assertThat(opened).hasValue(1);
     assertThat(second.seen).isEmpty();
-    assertThat(answer.size()).isZero();
+    assertThat(response.size()).isZero();
   }
 
   @Test
   void nonRepeatableUploadSkipsUnreachableNode() throws IOException {
     first.close();
-    client.encrypt(upload(-1, false), answer);
-    assertThat(answer).hasToString("of the second");
+    client.encrypt(upload(-1, false), response);
+    assertThat(response).hasToString("of the second");
     assertThat(opened).hasValue(1);
   }
 
@@ -103,7 +103,7 @@ class StreamedCallTest {
     Upload broken = new Upload(() -> {
       throw new IOException("the tape is torn");
     }, -1, true);
-    assertThatThrownBy(() -> client.encrypt(broken, answer)).isExactlyInstanceOf(IOException.class)
+    assertThatThrownBy(() -> client.encrypt(broken, response)).isExactlyInstanceOf(IOException.class)
         .hasMessage("the tape is torn");
     OutputStream full = new OutputStream() {
       @Override
@@ -120,16 +120,16 @@ class StreamedCallTest {
   void largeUploadRetriesAreBounded() {
     first.script(_ -> Reply.hangUp());
     second.script(_ -> Reply.hangUp());
-    assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), answer)).isInstanceOf(SpikeException.class);
+    assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), response)).isInstanceOf(SpikeException.class);
     assertThat(opened).hasValueLessThanOrEqualTo(4);
   }
 
   @Test
   void errorResponseIsReadDuringLargeUpload() {
     first.script(_ -> Reply.error(400, "api_bad_request").with("X-Spike-Message", "too large"));
-    assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), answer)).isInstanceOf(SpikeException.class)
+    assertThatThrownBy(() -> client.encrypt(upload(TEXT.length, true), response)).isInstanceOf(SpikeException.class)
         .hasMessageContaining("too large");
-    assertThat(answer.size()).isZero();
+    assertThat(response.size()).isZero();
     assertThat(second.seen).isEmpty();
   }
 }

@@ -9,7 +9,7 @@ import io.spike.api.Headers;
 import io.spike.api.Reason;
 import io.spike.api.Routes;
 import io.spike.client.FakeNode.Reply;
-import io.spike.client.FakeNode.Seen;
+import io.spike.client.FakeNode.RecordedRequest;
 import io.spike.client.SpikeException.Kind;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.TrustBundle;
@@ -64,8 +64,8 @@ class TokenClientTest {
     client.encrypt(new Upload(() -> new ByteArrayInputStream(new byte[3]), 3, true), new ByteArrayOutputStream());
     client.health(leader.address());
 
-    assertThat(node.seen).extracting(Seen::authorization).containsExactly("Bearer t0k3n", "Bearer t0k3n");
-    assertThat(leader.seen).extracting(Seen::authorization).containsExactly("null");
+    assertThat(node.seen).extracting(RecordedRequest::authorization).containsExactly("Bearer t0k3n", "Bearer t0k3n");
+    assertThat(leader.seen).extracting(RecordedRequest::authorization).containsExactly("null");
   }
 
   @Test
@@ -130,7 +130,7 @@ class TokenClientTest {
     assertThat(login.token()).isEqualTo("token-1");
     await().until(() -> login.token().equals("token-2"));
 
-    assertThat(node.seen).extracting(Seen::body).containsExactly("{\"issuer\":\"k8s\",\"jwt\":\"first\"}",
+    assertThat(node.seen).extracting(RecordedRequest::body).containsExactly("{\"issuer\":\"k8s\",\"jwt\":\"first\"}",
         "{\"issuer\":\"k8s\",\"jwt\":\"second\"}");
   }
 
@@ -190,7 +190,7 @@ class TokenClientTest {
         + "\n-----END CERTIFICATE-----\n";
   }
 
-  private FakeNode node(Function<Seen, Reply> script) throws IOException {
+  private FakeNode node(Function<RecordedRequest, Reply> script) throws IOException {
     return keep(FakeNode.tokenListener(AUTHORITY, FakeNode.NEXUS, script));
   }
 

@@ -57,12 +57,12 @@ public final class FileSvidSource implements SvidSource {
    * Reads the first identity and starts polling.
    *
    * @param initTimeout how long to wait for the files to appear and be consistent
-   * @param wanted must accept the certificate's SPIFFE ID, which cannot change afterwards
+   * @param selector must accept the certificate's SPIFFE ID, which cannot change afterwards
    * @throws IdentityUnavailableException naming the file and the cause; nothing is left running
    */
-  public static FileSvidSource open(SvidFiles files, Duration initTimeout, Predicate<SpiffeId> wanted)
+  public static FileSvidSource open(SvidFiles files, Duration initTimeout, Predicate<SpiffeId> selector)
       throws IdentityUnavailableException {
-    FileSvidSource source = new FileSvidSource(files, files.await(initTimeout, wanted));
+    FileSvidSource source = new FileSvidSource(files, files.await(initTimeout, selector));
     FileExposure.warnings(files).forEach(LOG::warn);
     Thread.ofPlatform().daemon().name("svid-files").start(source::poll);
     return source;

@@ -38,7 +38,7 @@ public final class PeerVerifier {
   public SpiffeId verify(SSLSession session) throws PeerRefusedException {
     Identity own = source.current();
     Object cached = session.getValue(CACHE_KEY);
-    Peer peer = cached instanceof Peer known && known.isBelievedBy(own) ? known : null;
+    Peer peer = cached instanceof Peer known && known.isValidFor(own) ? known : null;
     if (peer == null) {
       if (NO_CERTIFICATE.equals(cached) || !hasCertificate(session)) {
         session.putValue(CACHE_KEY, NO_CERTIFICATE);

@@ -11,7 +11,7 @@ final class ProtoReader {
   private static final int FIXED64 = 1;
   private static final int LENGTH_DELIMITED = 2;
   private static final int FIXED32 = 5;
-  private static final int LONGEST_VARINT_BITS = 63;
+  private static final int MAX_VARINT_BITS = 63;
 
   private final byte[] buffer;
   private final int end;
@@ -84,7 +84,7 @@ final class ProtoReader {
 
   private long varint() throws IOException {
     long value = 0;
-    for (int shift = 0; shift <= LONGEST_VARINT_BITS; shift += 7) {
+    for (int shift = 0; shift <= MAX_VARINT_BITS; shift += 7) {
       if (position == end) {
         throw malformed();
       }

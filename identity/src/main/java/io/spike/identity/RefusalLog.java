@@ -12,19 +12,19 @@ final class RefusalLog {
   private static final Logger LOG = LoggerFactory.getLogger("io.spike.identity.refused");
   private static final long QUIET_NANOS = 1_000_000_000L;
   private static final AtomicLong LAST = new AtomicLong(System.nanoTime() - QUIET_NANOS);
-  private static final AtomicLong UNTOLD = new AtomicLong();
+  private static final AtomicLong SUPPRESSED = new AtomicLong();
 
   private RefusalLog() {}
 
-  static void note(CertificateException refusal) {
+  static void log(CertificateException refusal) {
     long last = LAST.get();
     long now = System.nanoTime();
     if (now - last < QUIET_NANOS || !LAST.compareAndSet(last, now)) {
-      UNTOLD.incrementAndGet();
+      SUPPRESSED.incrementAndGet();
       return;
     }
-    long untold = UNTOLD.getAndSet(0);
+    long suppressed = SUPPRESSED.getAndSet(0);
     LOG.info("client authentication failed: {}{}", refusal.getMessage(),
-        untold == 0 ? "" : " (" + untold + " earlier failures not logged)");
+        suppressed == 0 ? "" : " (" + suppressed + " earlier failures not logged)");
   }
 }

@@ -15,17 +15,17 @@ final class SessionLimit implements Consumer<Identity> {
   private static final int MAX_SECONDS = 3600;
 
   private final WeakReference<SSLSessionContext> context;
-  private final boolean forgetsOnChange;
+  private final boolean invalidatesOnChange;
 
   /**
    * Limits the sessions of {@code context}.
    *
-   * @param forgetsOnChange true for a client, which would otherwise keep its old certificate by resuming; a server's
+   * @param invalidatesOnChange true for a client, which would otherwise keep its old certificate by resuming; a server's
    *     new certificate invalidates its tickets automatically
    */
-  SessionLimit(SSLSessionContext context, boolean forgetsOnChange) {
+  SessionLimit(SSLSessionContext context, boolean invalidatesOnChange) {
     this.context = new WeakReference<>(context);
-    this.forgetsOnChange = forgetsOnChange;
+    this.invalidatesOnChange = invalidatesOnChange;
   }
 
   @Override
@@ -37,12 +37,12 @@ final class SessionLimit implements Consumer<Identity> {
     // Use the remaining lifetime: authorities backdate certificates by more than a short lifetime. 0 means unlimited.
     long remainingMillis = identity.chain().getFirst().getNotAfter().getTime() - System.currentTimeMillis();
     sessions.setSessionTimeout((int) Math.clamp(remainingMillis / 4000, 1, MAX_SECONDS));
-    if (forgetsOnChange) {
-      forgetAll(sessions);
+    if (invalidatesOnChange) {
+      invalidateAll(sessions);
     }
   }
 
-  private static void forgetAll(SSLSessionContext sessions) {
+  private static void invalidateAll(SSLSessionContext sessions) {
     for (Enumeration<byte[]> ids = sessions.getIds(); ids.hasMoreElements();) {
       SSLSession session = sessions.getSession(ids.nextElement());
       if (session != null) {

@@ -110,17 +110,17 @@ public final class SvidConfig {
   }
 
   /** Opens a source that follows rotation; see {@link FileSvidSource#open} and {@link WorkloadSvidSource#open}. */
-  public SvidSource open(Duration initTimeout, Predicate<SpiffeId> wanted) throws IdentityUnavailableException {
+  public SvidSource open(Duration initTimeout, Predicate<SpiffeId> selector) throws IdentityUnavailableException {
     return files == null
-        ? WorkloadSvidSource.open(socket, initTimeout, wanted)
-        : FileSvidSource.open(files, initTimeout, wanted);
+        ? WorkloadSvidSource.open(socket, initTimeout, selector)
+        : FileSvidSource.open(files, initTimeout, selector);
   }
 
   /** Gets the identity once, for short-lived programs; see {@link WorkloadApi#fetch}. Waits at most 1 s for files. */
-  public Identity fetch(Duration timeout, Predicate<SpiffeId> wanted) throws IdentityUnavailableException {
+  public Identity fetch(Duration timeout, Predicate<SpiffeId> selector) throws IdentityUnavailableException {
     return files == null
-        ? WorkloadApi.fetch(socket, timeout, wanted)
-        : files.await(timeout.compareTo(FETCH_FILES_TIMEOUT) < 0 ? timeout : FETCH_FILES_TIMEOUT, wanted);
+        ? WorkloadApi.fetch(socket, timeout, selector)
+        : files.await(timeout.compareTo(FETCH_FILES_TIMEOUT) < 0 ? timeout : FETCH_FILES_TIMEOUT, selector);
   }
 
   /** The socket address or the certificate file, for logs. */

@@ -46,7 +46,7 @@ public record SvidFiles(Path certificate, Path key, Path bundle, Map<String, Pat
   }
 
   /** Reads the first identity, retrying until {@code timeout} while the files are missing or inconsistent. */
-  Identity await(Duration timeout, Predicate<SpiffeId> wanted) throws IdentityUnavailableException {
+  Identity await(Duration timeout, Predicate<SpiffeId> selector) throws IdentityUnavailableException {
     long deadline = System.nanoTime() + timeout.toNanos();
     Identity identity = null;
     while (identity == null) {
@@ -58,7 +58,7 @@ public record SvidFiles(Path certificate, Path key, Path bundle, Map<String, Pat
         }
       }
     }
-    if (!wanted.test(identity.id())) {
+    if (!selector.test(identity.id())) {
       throw new IdentityUnavailableException("the certificate in '" + certificate + "' is for " + identity.id()
           + ", which is not the required SPIFFE ID; use a certificate for this role, or check the trust roots", null);
     }

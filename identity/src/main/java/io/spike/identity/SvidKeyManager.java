@@ -21,7 +21,7 @@ final class SvidKeyManager extends X509ExtendedKeyManager {
   private static final int KEPT_GENERATIONS = 4;
 
   private final SvidSource source;
-  private final @Nullable Identity[] handedOut = new Identity[KEPT_GENERATIONS];
+  private final @Nullable Identity[] recent = new Identity[KEPT_GENERATIONS];
   private int newest;
 
   SvidKeyManager(SvidSource source) {
@@ -45,12 +45,12 @@ final class SvidKeyManager extends X509ExtendedKeyManager {
   private synchronized void keep(Identity identity) {
     if (find(identity.generation()) == null) {
       newest = (newest + 1) % KEPT_GENERATIONS;
-      handedOut[newest] = identity;
+      recent[newest] = identity;
     }
   }
 
   private synchronized @Nullable Identity find(long generation) {
-    for (Identity identity : handedOut) {
+    for (Identity identity : recent) {
       if (identity != null && identity.generation() == generation) {
         return identity;
       }

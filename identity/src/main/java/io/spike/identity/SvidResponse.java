@@ -41,16 +41,16 @@ final class SvidResponse {
   private SvidResponse() {}
 
   /**
-   * The first offered identity that {@code wanted} accepts. Wipes {@code message}.
+   * The first offered identity that {@code selector} accepts. Wipes {@code message}.
    *
-   * @throws NoneWantedException when it accepts none of those offered
+   * @throws NoMatchingIdentityException when it accepts none of those offered
    * @throws IOException when the message breaks the standard
    */
-  static Identity read(byte[] message, Predicate<SpiffeId> wanted, long generation) throws IOException {
+  static Identity read(byte[] message, Predicate<SpiffeId> selector, long generation) throws IOException {
     SvidResponse response = new SvidResponse();
     try {
       response.parse(message);
-      return response.choose(wanted, generation);
+      return response.choose(selector, generation);
     } catch (CertificateException e) {
       throw new IOException("cannot parse an SVID: " + e.getMessage(), e);
     } catch (GeneralSecurityException e) {
@@ -64,10 +64,10 @@ final class SvidResponse {
   }
 
   /** None of the offered identities is the one we need. */
-  static final class NoneWantedException extends IOException {
+  static final class NoMatchingIdentityException extends IOException {
     private static final long serialVersionUID = 1;
 
-    NoneWantedException(String message) {
+    NoMatchingIdentityException(String message) {
       super(message);
     }
   }
@@ -126,9 +126,9 @@ final class SvidResponse {
     federated.put(name, bundle);
   }
 
-  private Identity choose(Predicate<SpiffeId> wanted, long generation) throws IOException, GeneralSecurityException {
+  private Identity choose(Predicate<SpiffeId> selector, long generation) throws IOException, GeneralSecurityException {
     for (Offer offer : offers) {
-      if (wanted.test(offer.id)) {
+      if (selector.test(offer.id)) {
         return identity(offer, generation);
       }
     }
@@ -136,7 +136,7 @@ final class SvidResponse {
     for (Offer offer : offers) {
       names.append(names.isEmpty() ? "" : ", ").append(offer.id);
     }
-    throw new NoneWantedException(
+    throw new NoMatchingIdentityException(
         offers.isEmpty()
             ? "no identity is issued to this process"
             : "none of the issued identities has the required SPIFFE ID: " + names);

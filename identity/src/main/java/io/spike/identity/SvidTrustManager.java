@@ -46,7 +46,7 @@ final class SvidTrustManager extends X509ExtendedTrustManager {
     } catch (CertificateException e) {
       if (direction == Direction.PEER_IS_CLIENT) {
         // The client sees only a TLS alert, so log the reason here.
-        RefusalLog.note(e);
+        RefusalLog.log(e);
       }
       throw e;
     }

@@ -35,7 +35,7 @@ final class VerifiedPeerCache {
   record Peer(SpiffeId id, long notAfterMillis, List<X509Certificate> authorities) {
 
     /** Whether it is still trusted, ignoring expiry. */
-    boolean isBelievedBy(Identity own) {
+    boolean isValidFor(Identity own) {
       return isTrustedBy(own.bundles());
     }
 
@@ -48,9 +48,9 @@ final class VerifiedPeerCache {
     }
   }
 
-  private record Shown(X509Certificate leaf, Direction direction) {}
+  private record CacheKey(X509Certificate leaf, Direction direction) {}
 
-  private final Map<Shown, Peer> peers = new ConcurrentHashMap<>();
+  private final Map<CacheKey, Peer> peers = new ConcurrentHashMap<>();
 
   /** Fully verifies a non-empty chain, leaf first, but does not authorize its ID. */
   Peer verify(Identity own, X509Certificate[] chain, Direction direction) throws CertificateException {
@@ -63,14 +63,14 @@ final class VerifiedPeerCache {
   /** The same, against bundles by trust domain. */
   Peer verify(Map<String, List<X509Certificate>> bundles, X509Certificate[] chain, Direction direction)
       throws CertificateException {
-    Shown shown = new Shown(chain[0], direction);
-    Peer peer = peers.get(shown);
+    CacheKey key = new CacheKey(chain[0], direction);
+    Peer peer = peers.get(key);
     if (peer == null || !peer.isTrustedBy(bundles) || peer.hasExpired()) {
       peer = verifyUncached(bundles, chain, direction);
       if (peers.size() >= MAX) {
         peers.clear();
       }
-      peers.put(shown, peer);
+      peers.put(key, peer);
     }
     return peer;
   }

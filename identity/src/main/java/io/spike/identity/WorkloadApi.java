@@ -39,22 +39,22 @@ public final class WorkloadApi {
    *
    * @param endpoint {@code unix:///absolute/path}
    * @param timeout the total time limit
-   * @param wanted selects among several SVIDs; the first accepted one is used
+   * @param selector selects among several SVIDs; the first accepted one is used
    * @throws IdentityUnavailableException naming the socket and the cause
    */
-  public static Identity fetch(String endpoint, Duration timeout, Predicate<SpiffeId> wanted)
+  public static Identity fetch(String endpoint, Duration timeout, Predicate<SpiffeId> selector)
       throws IdentityUnavailableException {
     Path socket = socketOf(endpoint);
     long deadline = System.nanoTime() + timeout.toNanos();
     IOException previous = null;
     while (true) {
       try (GrpcCall call = openX509(socket, deadline)) {
-        return SvidResponse.read(nextMessage(call, deadline), wanted, 1);
-      } catch (SvidResponse.NoneWantedException e) {
+        return SvidResponse.read(nextMessage(call, deadline), selector, 1);
+      } catch (SvidResponse.NoMatchingIdentityException e) {
         throw unavailable(socket, e);
       } catch (IOException e) {
-        boolean curable = !isFinal(e) && (e instanceof GrpcStatusException || !isMissing(socket, e));
-        if (!curable || deadline - System.nanoTime() < RETRY_MILLIS * 1_000_000) {
+        boolean retryable = !isFinal(e) && (e instanceof GrpcStatusException || !isMissing(socket, e));
+        if (!retryable || deadline - System.nanoTime() < RETRY_MILLIS * 1_000_000) {
           // The last attempt may have had almost no time, so its timeout must not hide the agent's earlier response.
           throw unavailable(socket,
               e instanceof SocketTimeoutException && previous != null && isRefusal(previous) ? previous : e);
@@ -81,7 +81,7 @@ public final class WorkloadApi {
 
   /** Whether the response was that we have no usable identity. */
   static boolean isRefusal(IOException failure) {
-    return failure instanceof SvidResponse.NoneWantedException
+    return failure instanceof SvidResponse.NoMatchingIdentityException
         || failure instanceof GrpcStatusException e && e.status() == GrpcStatusException.PERMISSION_DENIED;
   }
 
@@ -113,8 +113,8 @@ public final class WorkloadApi {
     field(request, 1, audience);
     field(request, 2, svid);
     try (GrpcCall call = GrpcCall.open(socket, VALIDATE_JWT_SVID, SECURITY_HEADER, request.toByteArray(), deadline)) {
-      byte[] answer = nextMessage(call, deadline);
-      ProtoReader in = new ProtoReader(answer, 0, answer.length);
+      byte[] response = nextMessage(call, deadline);
+      ProtoReader in = new ProtoReader(response, 0, response.length);
       while (in.next()) {
         if (in.field() == 1) {
           return SpiffeId.parse(in.string());
@@ -157,7 +157,7 @@ public final class WorkloadApi {
 
   /** One sentence that names the socket and the cause. */
   static String describe(Path socket, IOException cause) {
-    if (cause instanceof GrpcStatusException || cause instanceof SvidResponse.NoneWantedException) {
+    if (cause instanceof GrpcStatusException || cause instanceof SvidResponse.NoMatchingIdentityException) {
       return "the Workload API at " + socket + " returned no usable identity: " + cause.getMessage();
     }
     if (isMissing(socket, cause)) {

@@ -27,11 +27,11 @@ public final class WorkloadSvidSource implements SvidSource {
   private static final Logger LOG = LoggerFactory.getLogger(WorkloadSvidSource.class);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(1, 1.25);
   /** Consecutive refusals, with pauses between them, before the identity is withdrawn. */
-  private static final int REFUSALS_OF_WITHDRAWAL = 5;
+  private static final int DENIALS_BEFORE_WITHDRAWAL = 5;
   private static final long CONNECT_NANOS = 5_000_000_000L;
 
   private final Path socket;
-  private final Predicate<SpiffeId> wanted;
+  private final Predicate<SpiffeId> selector;
   private final List<Consumer<Identity>> listeners = new ArrayList<>();
   private final Thread watcher;
 
@@ -40,9 +40,9 @@ public final class WorkloadSvidSource implements SvidSource {
   private volatile boolean closed;
   private @Nullable GrpcCall call;
 
-  private WorkloadSvidSource(Path socket, Predicate<SpiffeId> wanted) {
+  private WorkloadSvidSource(Path socket, Predicate<SpiffeId> selector) {
     this.socket = socket;
-    this.wanted = wanted;
+    this.selector = selector;
     this.watcher = Thread.ofPlatform().daemon().name("workload-api").unstarted(this::watch);
   }
 
@@ -51,12 +51,12 @@ public final class WorkloadSvidSource implements SvidSource {
    *
    * @param endpoint {@code unix:///absolute/path}
    * @param initTimeout how long to wait for the socket to appear and the identity to be granted
-   * @param wanted selects among several SVIDs; the first accepted one in each update is used
+   * @param selector selects among several SVIDs; the first accepted one in each update is used
    * @throws IdentityUnavailableException naming the socket and the last cause; nothing is left running
    */
-  public static WorkloadSvidSource open(String endpoint, Duration initTimeout, Predicate<SpiffeId> wanted)
+  public static WorkloadSvidSource open(String endpoint, Duration initTimeout, Predicate<SpiffeId> selector)
       throws IdentityUnavailableException {
-    WorkloadSvidSource source = new WorkloadSvidSource(WorkloadApi.socketOf(endpoint), wanted);
+    WorkloadSvidSource source = new WorkloadSvidSource(WorkloadApi.socketOf(endpoint), selector);
     source.watcher.start();
     try {
       source.awaitFirst(initTimeout);
@@ -121,7 +121,7 @@ public final class WorkloadSvidSource implements SvidSource {
     while (!closed) {
       long updates = 0;
       try (GrpcCall stream = WorkloadApi.openX509(socket, System.nanoTime() + CONNECT_NANOS)) {
-        watching(stream);
+        setStream(stream);
         long deadline = System.nanoTime() + CONNECT_NANOS;
         while (!closed) {
           update(WorkloadApi.nextMessage(stream, deadline));
@@ -131,21 +131,21 @@ public final class WorkloadSvidSource implements SvidSource {
         }
       } catch (IOException e) {
         failed(e);
-        if (WorkloadApi.isRefusal(e) && ++refusals == REFUSALS_OF_WITHDRAWAL) {
+        if (WorkloadApi.isRefusal(e) && ++refusals == DENIALS_BEFORE_WITHDRAWAL) {
           withdraw();
         }
       } catch (RuntimeException | Error e) {
         // Catch everything: if the watcher stopped, the identity would expire.
         failed(new IOException(e.toString(), e));
       } finally {
-        watching(null);
+        setStream(null);
       }
       retries = updates > 0 ? 0 : retries;
       pause(BACKOFF.delay(retries++));
     }
   }
 
-  private synchronized void watching(@Nullable GrpcCall stream) {
+  private synchronized void setStream(@Nullable GrpcCall stream) {
     call = stream;
   }
 
@@ -166,7 +166,7 @@ public final class WorkloadSvidSource implements SvidSource {
     Identity old = current;
     if (old != null && !old.isWithdrawn()) {
       LOG.error("the Workload API at {} withdrew identity {}; it will no longer be used", socket, old.id());
-      take(old.withdrawn());
+      publish(old.withdrawn());
     }
   }
 
@@ -178,7 +178,7 @@ public final class WorkloadSvidSource implements SvidSource {
 
   private void update(byte[] message) throws IOException {
     Identity old = current;
-    Identity next = SvidResponse.read(message, wanted, old == null ? 1 : old.generation() + 1);
+    Identity next = SvidResponse.read(message, selector, old == null ? 1 : old.generation() + 1);
     if (problem != null) {
       LOG.info("the Workload API at {} is responding again", socket);
     }
@@ -186,23 +186,23 @@ public final class WorkloadSvidSource implements SvidSource {
     if (old != null && old.chain().equals(next.chain()) && old.bundles().equals(next.bundles())) {
       return;
     }
-    take(next);
+    publish(next);
   }
 
-  private void take(Identity next) {
-    List<Consumer<Identity>> told;
+  private void publish(Identity next) {
+    List<Consumer<Identity>> toNotify;
     synchronized (this) {
       current = next;
-      told = List.copyOf(listeners);
+      toNotify = List.copyOf(listeners);
       notifyAll();
     }
     LOG.debug("received {}", next);
-    for (Consumer<Identity> listener : told) {
-      tell(listener, next);
+    for (Consumer<Identity> listener : toNotify) {
+      notifyListener(listener, next);
     }
   }
 
-  private static void tell(Consumer<Identity> listener, Identity next) {
+  private static void notifyListener(Consumer<Identity> listener, Identity next) {
     try {
       listener.accept(next);
     } catch (RuntimeException | Error e) {

@@ -15,23 +15,23 @@ import io.spike.api.Backoff;
 class ArchitectureTest {
 
   @ArchTest
-  static final ArchRule ONLY_THE_DEVELOPMENT_SERVER_KNOWS_GRPC_AND_BOUNCY_CASTLE = noClasses()
+  static final ArchRule ONLY_DEV_SERVER_USES_GRPC_AND_BOUNCY_CASTLE = noClasses()
       .that().resideOutsideOfPackage("io.spike.identity.dev..")
       .should().dependOnClassesThat()
       .resideInAnyPackage("io.spiffe..", "org.bouncycastle..", "io.grpc..", "com.google.protobuf..", "tools.jackson..");
 
   @ArchTest
-  static final ArchRule ONLY_THE_SERVERS_KNOW_JETTY = noClasses()
+  static final ArchRule ONLY_SERVERS_USE_JETTY = noClasses()
       .that().resideOutsideOfPackage("io.spike.identity.http..")
       .should().dependOnClassesThat().resideInAnyPackage("org.eclipse.jetty..");
 
   @ArchTest
-  static final ArchRule NOBODY_NEEDS_THE_DEVELOPMENT_SERVER = noClasses()
+  static final ArchRule NOTHING_DEPENDS_ON_DEV_SERVER = noClasses()
       .that().resideOutsideOfPackage("io.spike.identity.dev..")
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.identity.dev..");
 
   @ArchTest
-  static final ArchRule THE_PROTOCOL_KNOWS_NOTHING_OF_IDENTITIES = noClasses()
+  static final ArchRule HTTP2_DOES_NOT_DEPEND_ON_IDENTITIES = noClasses()
       .that().resideInAPackage("io.spike.identity.h2..")
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.identity", "org.slf4j..");
 
@@ -41,7 +41,7 @@ class ArchitectureTest {
           .and(DescribedPredicate.not(JavaClass.Predicates.type(Backoff.class))));
 
   @ArchTest
-  static final ArchRule OTHER_MODULES_STAY_OUT = noClasses()
+  static final ArchRule DOES_NOT_DEPEND_ON_OTHER_MODULES = noClasses()
       .should().dependOnClassesThat()
       .resideInAnyPackage("io.spike.store..", "io.spike.raft..", "io.spike.nexus..",
           "io.spike.client..");

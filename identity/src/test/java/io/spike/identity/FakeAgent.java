@@ -18,29 +18,29 @@ public final class FakeAgent implements AutoCloseable {
   private final AtomicInteger callers = new AtomicInteger();
 
   /** Sends {@code response} to every caller {@code repeats} times. */
-  public FakeAgent(Path socket, byte[] words, int repeats) throws IOException {
+  public FakeAgent(Path socket, byte[] response, int repeats) throws IOException {
     this.socket = socket;
     this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     server.bind(UnixDomainSocketAddress.of(socket));
-    Thread.ofVirtual().start(() -> serve(words, repeats));
+    Thread.ofVirtual().start(() -> serve(response, repeats));
   }
 
-  private void serve(byte[] words, int repeats) {
+  private void serve(byte[] response, int repeats) {
     try {
       while (true) {
         SocketChannel caller = server.accept();
         callers.incrementAndGet();
-        Thread.ofVirtual().start(() -> talk(caller, words, repeats));
+        Thread.ofVirtual().start(() -> respond(caller, response, repeats));
       }
     } catch (IOException _) {
       return; // The server was closed.
     }
   }
 
-  private static void talk(SocketChannel caller, byte[] words, int repeats) {
+  private static void respond(SocketChannel caller, byte[] response, int repeats) {
     try (caller) {
       for (int i = 0; i < repeats; i++) {
-        caller.write(ByteBuffer.wrap(words));
+        caller.write(ByteBuffer.wrap(response));
       }
       ByteBuffer ignored = ByteBuffer.allocate(1024);
       while (caller.read(ignored.clear()) >= 0) {

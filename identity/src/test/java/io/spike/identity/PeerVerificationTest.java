@@ -73,7 +73,7 @@ class PeerVerificationTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("refused")
-  void handshakeRejectsInvalidClient(String what, TestCertificates issuer, Shape shape, String reason) {
+  void handshakeRejectsInvalidClient(String description, TestCertificates issuer, Shape shape, String reason) {
     SvidSource bad = new FixedSource(withOurBundle(issuer.identity(shape, "spike.ist")));
     assertThatThrownBy(() -> Handshake.between(bad, _ -> true, GOOD, _ -> true))
         .isInstanceOf(SSLException.class).hasMessageContaining(reason);
@@ -81,7 +81,7 @@ class PeerVerificationTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("refused")
-  void handshakeRejectsInvalidServer(String what, TestCertificates issuer, Shape shape, String reason) {
+  void handshakeRejectsInvalidServer(String description, TestCertificates issuer, Shape shape, String reason) {
     SvidSource bad = new FixedSource(withOurBundle(issuer.identity(shape, "spike.ist")));
     assertThatThrownBy(() -> Handshake.between(GOOD, _ -> true, bad, _ -> true))
         .isInstanceOf(SSLException.class).hasMessageContaining(reason);
@@ -142,10 +142,10 @@ class PeerVerificationTest {
   void intermediateChainVerifiesWithOrWithoutRoot() throws Exception {
     Shape intermediate = new Shape().names(uri("spiffe://spike.ist")).authority().subject("CN=between")
         .keyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign);
-    X509Certificate between = OURS.sign(intermediate);
+    X509Certificate intermediateCa = OURS.sign(intermediate);
     Shape leaf = Shape.of(ID);
-    X509Certificate signed = leaf.sign(between.getSubjectX500Principal(), intermediate.keys);
-    for (List<X509Certificate> chain : List.of(List.of(signed, between), List.of(signed, between, OURS.authority))) {
+    X509Certificate signed = leaf.sign(intermediateCa.getSubjectX500Principal(), intermediate.keys);
+    for (List<X509Certificate> chain : List.of(List.of(signed, intermediateCa), List.of(signed, intermediateCa, OURS.authority))) {
       SvidSource source = new FixedSource(new Identity(1, SpiffeId.parse(ID), chain, leaf.keys.getPrivate(),
           Map.of("spike.ist", List.of(OURS.authority))));
       assertThat(Handshake.between(source, _ -> true, GOOD, _ -> true)).isNotNull();
@@ -168,7 +168,7 @@ class PeerVerificationTest {
   @Test
   void clientSessionIsRejectedAfterCaRemoval() throws Exception {
     Handshake.Sessions sessions = Handshake.between(GOOD, _ -> true, GOOD, _ -> true);
-    Changing source = new Changing(GOOD.current());
+    MutableSource source = new MutableSource(GOOD.current());
     PeerVerifier verifier = new PeerVerifier(source);
     assertThat(verifier.verify(sessions.server())).isEqualTo(SpiffeId.parse(ID));
 
@@ -187,7 +187,7 @@ class PeerVerificationTest {
   @Test
   void serverSessionIsRejectedAfterCaRemoval() throws Exception {
     Handshake.Sessions sessions = Handshake.between(GOOD, _ -> true, GOOD, _ -> true);
-    Changing source = new Changing(GOOD.current());
+    MutableSource source = new MutableSource(GOOD.current());
     PeerVerifier verifier = new PeerVerifier(source);
     assertThat(verifier.verifyServer(sessions.client())).isEqualTo(SpiffeId.parse(ID));
 
@@ -215,10 +215,10 @@ class PeerVerificationTest {
   }
 
   /** A source whose bundles the test can replace. */
-  private static final class Changing implements SvidSource {
+  private static final class MutableSource implements SvidSource {
     private Identity current;
 
-    Changing(Identity first) {
+    MutableSource(Identity first) {
       current = first;
     }
 

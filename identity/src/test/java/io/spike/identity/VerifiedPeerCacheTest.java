@@ -30,11 +30,11 @@ class VerifiedPeerCacheTest {
   @Test
   void cachedLeafIsNotVerifiedAgain() throws Exception {
     Shape intermediate = intermediate();
-    X509Certificate between = OURS.sign(intermediate);
-    X509Certificate leaf = Shape.of(ID).sign(between.getSubjectX500Principal(), intermediate.keys);
+    X509Certificate intermediateCa = OURS.sign(intermediate);
+    X509Certificate leaf = Shape.of(ID).sign(intermediateCa.getSubjectX500Principal(), intermediate.keys);
     assertThatThrownBy(() -> verify(OWN, leaf)).isInstanceOf(CertificateException.class);
-    assertThat(verify(OWN, leaf, between).id()).isEqualTo(SpiffeId.parse(ID));
-    assertThat(verify(OWN, leaf)).isSameAs(verify(OWN, leaf, between));
+    assertThat(verify(OWN, leaf, intermediateCa).id()).isEqualTo(SpiffeId.parse(ID));
+    assertThat(verify(OWN, leaf)).isSameAs(verify(OWN, leaf, intermediateCa));
   }
 
   @Test
@@ -61,11 +61,11 @@ class VerifiedPeerCacheTest {
   void cachedLeafExpiresWithItsChain() throws Exception {
     Instant end = Instant.now().plusSeconds(2);
     Shape intermediate = intermediate().valid(Instant.now().minusSeconds(10), end);
-    X509Certificate between = OURS.sign(intermediate);
-    X509Certificate leaf = Shape.of(ID).sign(between.getSubjectX500Principal(), intermediate.keys);
-    assertThat(verify(OWN, leaf, between).notAfterMillis()).isEqualTo(between.getNotAfter().getTime());
+    X509Certificate intermediateCa = OURS.sign(intermediate);
+    X509Certificate leaf = Shape.of(ID).sign(intermediateCa.getSubjectX500Principal(), intermediate.keys);
+    assertThat(verify(OWN, leaf, intermediateCa).notAfterMillis()).isEqualTo(intermediateCa.getNotAfter().getTime());
     await().untilAsserted(
-        () -> assertThatThrownBy(() -> verify(OWN, leaf, between)).hasMessageContaining("failed verification"));
+        () -> assertThatThrownBy(() -> verify(OWN, leaf, intermediateCa)).hasMessageContaining("failed verification"));
   }
 
   private VerifiedPeerCache.Peer verify(Identity own, X509Certificate... chain) throws CertificateException {

@@ -158,24 +158,24 @@ class WorkloadSvidSourceIT {
     Registrations registrations = Registrations.everyone(NEXUS);
     try (DevSocket _ = listen(registrations); WorkloadSvidSource source = open()) {
       X509Certificate[] peer = source.current().chain().toArray(new X509Certificate[0]);
-      X509ExtendedKeyManager shown = Tls.keyManager(source);
-      X509ExtendedTrustManager verified = Tls.trustManager(source, _ -> true);
-      verified.checkClientTrusted(peer, "EC");
-      assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
+      X509ExtendedKeyManager keyManager = Tls.keyManager(source);
+      X509ExtendedTrustManager trustManager = Tls.trustManager(source, _ -> true);
+      trustManager.checkClientTrusted(peer, "EC");
+      assertThat(keyManager.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
 
       registrations.withdraw();
       await().atMost(AWAIT_LIMIT).until(() -> source.current().isWithdrawn());
       assertThat(source.problem().orElseThrow()).contains("PermissionDenied: no identity issued");
       assertThat(source.current().id()).isEqualTo(NEXUS);
-      assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNull();
-      assertThatThrownBy(() -> verified.checkClientTrusted(peer, "EC"))
+      assertThat(keyManager.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNull();
+      assertThatThrownBy(() -> trustManager.checkClientTrusted(peer, "EC"))
           .hasMessage("the Workload API withdrew this process's identity " + NEXUS);
 
       registrations.grant();
       await().atMost(AWAIT_LIMIT).until(() -> !source.current().isWithdrawn());
       assertThat(source.problem()).isEmpty();
-      verified.checkClientTrusted(peer, "EC");
-      assertThat(shown.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
+      trustManager.checkClientTrusted(peer, "EC");
+      assertThat(keyManager.chooseEngineClientAlias(new String[]{"EC"}, null, null)).isNotNull();
     }
   }
 

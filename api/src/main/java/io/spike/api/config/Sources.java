@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sources {
 
   private static final String FILE_FLAG = "--config";
-  private static final Pattern OF_A_SERVICE = Pattern
+  private static final Pattern SERVICE_LINK = Pattern
       .compile(".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
   private static final Pattern SERVICE_URL = Pattern.compile("(tcp|udp|sctp)://.+");
 
@@ -49,7 +49,7 @@ public final class Sources {
       return options.stream().anyMatch(option -> option.variable().equals(name));
     }
 
-    private void refuseUnknown(Map<String, String> environment) throws ConfigException {
+    private void rejectUnknown(Map<String, String> environment) throws ConfigException {
       for (Map.Entry<String, String> variable : environment.entrySet()) {
         String name = variable.getKey();
         if (name.startsWith(prefix) && !isVariable(name) && foreign.stream().noneMatch(name::startsWith)
@@ -77,7 +77,7 @@ public final class Sources {
    */
   public static Sources of(Known known, List<String> arguments, Map<String, String> environment)
       throws ConfigException {
-    known.refuseUnknown(environment);
+    known.rejectUnknown(environment);
     Map<String, String> flags = flags(known, arguments);
     String file = flags.get(FILE_FLAG);
     Map<String, String> lines = file == null ? Map.of() : lines(known, file);
@@ -98,7 +98,7 @@ public final class Sources {
 
   /** Whether Kubernetes injected this variable for a Service, whose name may share a server's prefix. */
   public static boolean isServiceLink(String name, String value) {
-    return OF_A_SERVICE.matcher(name).matches() || (name.endsWith("_PORT") && SERVICE_URL.matcher(value).matches());
+    return SERVICE_LINK.matcher(name).matches() || (name.endsWith("_PORT") && SERVICE_URL.matcher(value).matches());
   }
 
   private static @Nullable String first(@Nullable String... candidates) {

@@ -54,9 +54,9 @@ public final class AuditStream implements AutoCloseable {
   }
 
   /** Reports one request without blocking. */
-  public void tell(AuditLine about) {
-    component = about.component();
-    lines.add(encode(resources ? about : about.withoutResource()));
+  public void tell(AuditLine entry) {
+    component = entry.component();
+    lines.add(encode(resources ? entry : entry.withoutResource()));
   }
 
   /** The total number of requests dropped because the lines were not read or could not be written. */

@@ -18,7 +18,7 @@ final class BoundedLines implements AutoCloseable {
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
   /** The pause after a write, so that a busy server does not wake the writer thread for every line. */
   private static final Duration PAUSE = Duration.ofMillis(10);
-  private static final int FEW_BYTES = 1024;
+  private static final int INITIAL_BUFFER_BYTES = 1024;
 
   private final AuditStream.Sink sink;
   private final int maxBytes;
@@ -27,7 +27,7 @@ final class BoundedLines implements AutoCloseable {
   private final Condition added = lock.newCondition();
   private final Condition written = lock.newCondition();
   /** This and the following fields are guarded by the lock. */
-  private ByteArrayOutputStream waiting = new ByteArrayOutputStream(FEW_BYTES);
+  private ByteArrayOutputStream waiting = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
   /** The number of lines in {@code waiting}, and of lines dropped after them. */
   private long lines;
   private long missing;
@@ -107,7 +107,7 @@ final class BoundedLines implements AutoCloseable {
       ByteArrayOutputStream text = batch.text;
       if (lost > 0) {
         // The failed write may have ended mid-line.
-        text = new ByteArrayOutputStream(FEW_BYTES + text.size());
+        text = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES + text.size());
         text.write('\n');
         text.writeBytes(gap.apply(lost));
         text.writeBytes(batch.text.toByteArray());
@@ -146,7 +146,7 @@ final class BoundedLines implements AutoCloseable {
         added.awaitUninterruptibly();
       }
       Batch batch = new Batch(waiting, lines, missing, total);
-      waiting = new ByteArrayOutputStream(FEW_BYTES);
+      waiting = new ByteArrayOutputStream(INITIAL_BUFFER_BYTES);
       lines = 0;
       missing = 0;
       return batch;

@@ -253,7 +253,7 @@ final class JsonInput implements AutoCloseable {
     try {
       while (next() != JsonToken.END_ARRAY) {
         if (count == octets.length)
-          octets = moved(octets, count * 2);
+          octets = resize(octets, count * 2);
         octets[count++] = octet(field);
       }
       return Arrays.copyOf(octets, count);
@@ -262,7 +262,7 @@ final class JsonInput implements AutoCloseable {
     }
   }
 
-  private static byte[] moved(byte[] bytes, int length) {
+  private static byte[] resize(byte[] bytes, int length) {
     byte[] larger = Arrays.copyOf(bytes, length);
     Arrays.fill(bytes, (byte) 0);
     return larger;
@@ -275,10 +275,10 @@ final class JsonInput implements AutoCloseable {
     return (byte) value;
   }
 
-  private boolean begin(JsonToken start, String field, String wanted) throws BadMessageException {
+  private boolean begin(JsonToken start, String field, String expected) throws BadMessageException {
     if (isNull())
       return false;
-    expect(start, field, wanted);
+    expect(start, field, expected);
     return true;
   }
 
@@ -286,9 +286,9 @@ final class JsonInput implements AutoCloseable {
     return parser.currentToken() == JsonToken.VALUE_NULL;
   }
 
-  private void expect(JsonToken token, String field, String wanted) throws BadMessageException {
+  private void expect(JsonToken token, String field, String expected) throws BadMessageException {
     if (parser.currentToken() != token) {
-      throw new BadMessageException((field.isEmpty() ? "the body" : "field '" + field + "'") + " is not " + wanted);
+      throw new BadMessageException((field.isEmpty() ? "the body" : "field '" + field + "'") + " is not " + expected);
     }
   }
 
@@ -302,11 +302,11 @@ final class JsonInput implements AutoCloseable {
 
   /** Reports only the location, because Jackson's message quotes the input. */
   private static BadMessageException syntax(JacksonException e) {
-    var place = e.getLocation();
-    return new BadMessageException(place == null
+    var location = e.getLocation();
+    return new BadMessageException(location == null
         ? "the body is not valid JSON"
-        : "the body is not valid JSON at line " + place.getLineNr() + ", column " + place.getColumnNr(),
-        place == null ? 0 : place.getLineNr());
+        : "the body is not valid JSON at line " + location.getLineNr() + ", column " + location.getColumnNr(),
+        location == null ? 0 : location.getLineNr());
   }
 
   /** As Go folds names: ASCII letters, the Kelvin sign and the long s. */

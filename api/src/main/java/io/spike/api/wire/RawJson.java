@@ -215,18 +215,18 @@ public final class RawJson implements AutoCloseable {
       return patch.bytes();
     }
     SequencedMap<String, RawJson> members = isObject() ? members() : new LinkedHashMap<>();
-    List<RawJson> made = new ArrayList<>();
+    List<RawJson> elements = new ArrayList<>();
     patch.members().forEach((name, value) -> {
       if (value.isNull()) {
         members.remove(name);
       } else {
         RawJson changed = of(members.getOrDefault(name, NULL).patched(value));
-        made.add(changed);
+        elements.add(changed);
         members.put(name, changed);
       }
     });
     byte[] whole = object(members);
-    made.forEach(RawJson::close);
+    elements.forEach(RawJson::close);
     return whole;
   }
 

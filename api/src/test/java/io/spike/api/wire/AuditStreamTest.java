@@ -28,7 +28,7 @@ class AuditStreamTest {
   /** The data passed to the sink, one element per write. */
   private final List<String> writes = Collections.synchronizedList(new ArrayList<>());
 
-  private void told(boolean resources, AuditLine line) {
+  private void emit(boolean resources, AuditLine line) {
     AuditStream stream = new AuditStream(written -> writes.add(new String(written, UTF_8)), resources);
     stream.tell(line);
     assertThat(stream.await(TIMEOUT)).isTrue();
@@ -37,7 +37,7 @@ class AuditStreamTest {
 
   @Test
   void requestIsWrittenAsOneUpstreamCompatibleLine() {
-    told(true, READ);
+    emit(true, READ);
 
     assertThat(writes).containsExactly("{\"time\":\"2026-11-22T01:02:03.5015Z\",\"audit\":{\"Component\":\"nexus-2\","
         + "\"TrailID\":\"r-1\",\"Timestamp\":\"2026-11-22T01:02:03.5Z\",\"UserID\":\"spiffe://spike.ist/app\","
@@ -48,7 +48,7 @@ class AuditStreamTest {
 
   @Test
   void resourceWithNewlineIsEscaped() {
-    told(true, DENIED);
+    emit(true, DENIED);
 
     assertThat(writes.getFirst().strip())
         .contains("\"Resource\":\"a\\n\\u003cb\\u003e\"", "\"State\":\"audit-errored\"",
@@ -58,7 +58,7 @@ class AuditStreamTest {
 
   @Test
   void resourceCanBeOmitted() {
-    told(false, READ);
+    emit(false, READ);
 
     assertThat(writes.getFirst()).contains("\"Resource\":\"\"", "\"TrailID\":\"r-1\"").doesNotContain("creds");
     assertThat(READ).hasToString("AuditLine[r-1, secret get, 200]");
@@ -66,16 +66,16 @@ class AuditStreamTest {
 
   @Test
   void blockedSinkDropsLinesAndReportsGap() throws Exception {
-    CountDownLatch begun = new CountDownLatch(1);
+    CountDownLatch started = new CountDownLatch(1);
     CountDownLatch read = new CountDownLatch(1);
     AuditStream stream = new AuditStream(written -> {
-      begun.countDown();
+      started.countDown();
       await(read);
       writes.add(new String(written, UTF_8));
     }, true, 2000);
     // All writes use one thread, so a blocking write would hang the test.
     stream.tell(DENIED);
-    begun.await();
+    started.await();
     for (int i = 1; i < 1000; i++) {
       stream.tell(DENIED);
     }
@@ -115,11 +115,11 @@ class AuditStreamTest {
 
   @Test
   void standardErrorDropsMessagesInsteadOfBlocking() throws Exception {
-    CountDownLatch begun = new CountDownLatch(1);
+    CountDownLatch started = new CountDownLatch(1);
     CountDownLatch read = new CountDownLatch(1);
     StandardError error = new StandardError(written -> {
       if (!writes.isEmpty()) {
-        begun.countDown();
+        started.countDown();
         await(read);
       }
       writes.add(new String(written, UTF_8));
@@ -128,7 +128,7 @@ class AuditStreamTest {
     out.println("first");
     assertThat(writes).containsExactly("first\n");
     out.println("message 0");
-    begun.await();
+    started.await();
     for (int i = 1; i < 1000; i++) {
       out.println("message " + i);
     }

@@ -64,7 +64,7 @@ class GoDecoderPropertyTest {
         case 2 -> versions();
         default -> {
           name("unknown" + random.nextInt(3));
-          anything(0);
+          randomValue(0);
         }
       }
     }
@@ -156,7 +156,7 @@ class GoDecoderPropertyTest {
       space();
     }
 
-    private void anything(int depth) {
+    private void randomValue(int depth) {
       switch (random.nextInt(depth > 3 ? 4 : 6)) {
         case 0 -> out.append(random.nextInt(1000) - 500).append(random.nextBoolean() ? "" : ".25e-3");
         case 1 -> text(TEXTS[random.nextInt(TEXTS.length)]);
@@ -165,16 +165,16 @@ class GoDecoderPropertyTest {
         case 4 -> {
           out.append('[');
           for (int i = random.nextInt(3); i >= 0; i--) {
-            anything(depth + 1);
+            randomValue(depth + 1);
             out.append(i > 0 ? "," : "");
           }
           out.append(']');
         }
         default -> {
           out.append("{\"path\":");
-          anything(depth + 1);
+          randomValue(depth + 1);
           out.append(",\"values\":");
-          anything(depth + 1);
+          randomValue(depth + 1);
           out.append('}');
         }
       }
@@ -236,8 +236,8 @@ class GoDecoderPropertyTest {
     for (int i = 0; i < BODIES / 20; i++) {
       byte[] body = new Writer(seed * BODIES + i).body().strip().getBytes(UTF_8);
       for (int length = 0; length < body.length; length++) {
-        byte[] beginning = Arrays.copyOf(body, length);
-        assertThatThrownBy(() -> SecretCodecs.PUT_REQUEST.decode(beginning))
+        byte[] prefix = Arrays.copyOf(body, length);
+        assertThatThrownBy(() -> SecretCodecs.PUT_REQUEST.decode(prefix))
             .as("%d of %s", length, new String(body, UTF_8))
             .isInstanceOf(BadMessageException.class);
       }

@@ -38,11 +38,11 @@ class PolicyCodecsTest {
     assertThat(PolicyCodecs.PUT_REQUEST.decode(request)).isEqualTo(put);
     byte[] misspelt = bytes("{'name':'p','spiffiedPattern':'^spiffe://a$','pathPattern':'^x$','permissions':['read']}");
     assertThat(PolicyCodecs.PUT_REQUEST.decode(misspelt).spiffeIdPattern()).isEmpty();
-    byte[] answer = bytes(
+    byte[] response = bytes(
         "{'id':'p','name':'p','spiffiedPattern':'^spiffe://a$','pathPattern':'^x$','permissions':['read'],"
             + "'createdAt':'2026-01-02T03:04:05.6Z','updatedAt':'2026-01-02T03:04:06Z','version':2}");
-    assertThat(text(PolicyCodecs.ANSWER.encode(new PolicyAnswer(POLICY, null)))).isEqualTo(text(answer));
-    assertThat(PolicyCodecs.ANSWER.decode(answer)).isEqualTo(new PolicyAnswer(POLICY, null));
+    assertThat(text(PolicyCodecs.ANSWER.encode(new PolicyAnswer(POLICY, null)))).isEqualTo(text(response));
+    assertThat(PolicyCodecs.ANSWER.decode(response)).isEqualTo(new PolicyAnswer(POLICY, null));
   }
 
   @Test

@@ -56,10 +56,10 @@ class RoundTripTest {
   @Test
   void corruptBodyDecodesOrThrowsBadMessage() {
     Random random = new Random(20260904);
-    byte[] sound = SecretCodecs.PUT_REQUEST
+    byte[] intact = SecretCodecs.PUT_REQUEST
         .encode(new PutSecretRequest("a/b", SecretValues.of(Map.of("k", "v\n\u2028"))));
     for (int round = 0; round < ROUNDS; round++) {
-      byte[] damaged = Arrays.copyOf(sound, random.nextInt(sound.length + 2));
+      byte[] damaged = Arrays.copyOf(intact, random.nextInt(intact.length + 2));
       for (int flips = random.nextInt(4); flips > 0 && damaged.length > 0; flips--) {
         damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
       }

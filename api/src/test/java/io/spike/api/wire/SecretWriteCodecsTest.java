@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Codecs of the secret routes that upstream SPIKE does not have. */
 class SecretWriteCodecsTest {
 
-  private static <T> T there(Codec<T> codec, T message) throws BadMessageException {
+  private static <T> T roundTrip(Codec<T> codec, T message) throws BadMessageException {
     return codec.decode(codec.encode(message));
   }
 
@@ -27,23 +27,23 @@ class SecretWriteCodecsTest {
   void messagesRoundTrip() throws BadMessageException {
     var patch = new WriteSecretRequest("a b", SecretValues.of(Map.of("tls.crt", "x")), true, List.of("old"),
         OptionalLong.of(0));
-    assertThat(there(SecretWriteCodecs.WRITE_REQUEST, patch)).isEqualTo(patch);
+    assertThat(roundTrip(SecretWriteCodecs.WRITE_REQUEST, patch)).isEqualTo(patch);
     var remove = new RemoveVersionsRequest("a", List.of(1L, 2L), true, OptionalLong.of(7));
-    assertThat(there(SecretWriteCodecs.REMOVE_REQUEST, remove)).isEqualTo(remove);
+    assertThat(roundTrip(SecretWriteCodecs.REMOVE_REQUEST, remove)).isEqualTo(remove);
     var names = new ListNamesRequest("a/", true, "x", true, "a/b", 10);
-    assertThat(there(SecretNameCodecs.NAMES_REQUEST, names)).isEqualTo(names);
+    assertThat(roundTrip(SecretNameCodecs.NAMES_REQUEST, names)).isEqualTo(names);
     var page = new ListNamesAnswer(List.of(new ListNamesAnswer.Name("a/", true, false)), "a/", null);
-    assertThat(there(SecretNameCodecs.NAMES_ANSWER, page)).isEqualTo(page);
+    assertThat(roundTrip(SecretNameCodecs.NAMES_ANSWER, page)).isEqualTo(page);
     var details = new SecretDetails("a", 0, 10, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH,
         List.of(new SecretDetails.Version(3,
             SecretDetails.State.DELETED, true, Instant.EPOCH, Instant.EPOCH, "spiffe://a/b", List.of("k"))),
         null);
-    assertThat(there(SecretNameCodecs.DETAILS, details)).isEqualTo(details);
+    assertThat(roundTrip(SecretNameCodecs.DETAILS, details)).isEqualTo(details);
     var withMetadata = new SecretDetails("a", 0, 10, Instant.EPOCH, Instant.EPOCH, null, true, "1h0m0s",
         Map.of("owner", "payments"), null, List.of(new SecretDetails.Version(3, SecretDetails.State.LIVE, false,
             Instant.EPOCH, null, "spiffe://a/b", List.of("k"), Instant.EPOCH.plusSeconds(3600))),
         null);
-    assertThat(there(SecretNameCodecs.DETAILS, withMetadata)).isEqualTo(withMetadata);
+    assertThat(roundTrip(SecretNameCodecs.DETAILS, withMetadata)).isEqualTo(withMetadata);
   }
 
   @Test

@@ -99,11 +99,11 @@ public final class BundleVerifier {
     if (parts.size() > 1) {
       throw new UnprovenException("the bundle discloses a payload other than the entry's descriptor");
     }
-    return Descriptor.read(opened(parts.getFirst(), DESCRIPTOR, entry));
+    return Descriptor.read(verifiedContent(parts.getFirst(), DESCRIPTOR, entry));
   }
 
   /** Returns the content of payload {@code number} after checking it against the entry's commitment. */
-  static byte[] opened(OpenedPart part, int number, StoredEntry entry) throws UnprovenException {
+  static byte[] verifiedContent(OpenedPart part, int number, StoredEntry entry) throws UnprovenException {
     byte[] commitment = entry.commitments().get(part.part());
     if (part.part() != number || commitment == null) {
       throw new UnprovenException("the bundle discloses a payload other than the entry's descriptor");
@@ -117,15 +117,15 @@ public final class BundleVerifier {
     return part.content();
   }
 
-  static AuditRecord record(StoredEntry entry, @Nullable Descriptor said) throws UnprovenException {
+  static AuditRecord record(StoredEntry entry, @Nullable Descriptor descriptor) throws UnprovenException {
     String kind = EntryKinds.names().get(entry.kind());
     if (kind == null) {
       throw new UnprovenException("this verifier does not support entry kind " + entry.kind() + "; upgrade it");
     }
     String time = GoTime.format(Instant.ofEpochSecond(0, entry.time()));
-    return said == null
+    return descriptor == null
         ? new AuditRecord(time, entry.tenant(), kind, entry.version(), null, null, null, null, null, null)
-        : new AuditRecord(time, entry.tenant(), kind, entry.version(), said.actor(), said.path(), said.policy(),
-            said.reason(), said.address(), said.operation());
+        : new AuditRecord(time, entry.tenant(), kind, entry.version(), descriptor.actor(), descriptor.path(), descriptor.policy(),
+            descriptor.reason(), descriptor.address(), descriptor.operation());
   }
 }

@@ -28,7 +28,7 @@ final class EntryClaims {
   private static final int SEED = 32;
 
   private final boolean withTexts;
-  private final Map<String, Answers> known = new HashMap<>();
+  private final Map<String, AccessRange> known = new HashMap<>();
   private List<Numbered> records = new ArrayList<>();
   private final Removals removals = new Removals();
   private long closed;
@@ -65,40 +65,40 @@ final class EntryClaims {
     boolean hasText = isPolicy && parts.size() == 2;
     Descriptor descriptor = BundleVerifier.descriptor(hasText ? parts.subList(0, 1) : parts, stored);
     AuditRecord record = BundleVerifier.record(stored, descriptor);
-    boolean isAnswers = stored.kind() == ACCESS_RECORDED;
-    records.add(new Numbered(stored.sequence(), isAnswers ? -1 : 0, record,
-        hasText ? PolicyWords.of(BundleVerifier.opened(parts.get(1), PolicyWords.PART, stored)) : "",
+    boolean hasAccessRecords = stored.kind() == ACCESS_RECORDED;
+    records.add(new Numbered(stored.sequence(), hasAccessRecords ? -1 : 0, record,
+        hasText ? PolicySummary.of(BundleVerifier.verifiedContent(parts.get(1), PolicySummary.PART, stored)) : "",
         descriptor == null ? "" : descriptor.login()));
-    if (isAnswers) {
-      Answers found = Answers.of(entry.entry());
-      found.gapBehind(known.put(record.tenant() + " " + found.node, found), stored.previous() == 0)
+    if (hasAccessRecords) {
+      AccessRange found = AccessRange.of(entry.entry());
+      found.gapAfter(known.put(record.tenant() + " " + found.node, found), stored.previous() == 0)
           .ifPresent(gap -> records.add(new Numbered(stored.sequence(), entry.answers().size(),
               new AuditRecord(record.time(), record.tenant(), record.kind(), 0, null, gap, null, "missing in the log",
                   null, "record answers"),
               "")));
     }
-    boolean nameless = stored.commitments().containsKey(BundleVerifier.DESCRIPTOR) && parts.isEmpty();
-    if (nameless || isPolicy && !hasText || isAnswers && entry.answers().isEmpty()) {
+    boolean lacksDescriptor = stored.commitments().containsKey(BundleVerifier.DESCRIPTOR) && parts.isEmpty();
+    if (lacksDescriptor || isPolicy && !hasText || hasAccessRecords && entry.answers().isEmpty()) {
       closed++;
     }
     removals.proven(stored);
-    if (nameless || (isPolicy && !hasText)) {
-      removals.lacks(stored, SpanRecord.isDenial(stored) ? Removals.DENIAL : Removals.OTHER);
+    if (lacksDescriptor || (isPolicy && !hasText)) {
+      removals.markMissing(stored, SpanRecord.isDenial(stored) ? Removals.DENIAL : Removals.OTHER);
     }
-    if (isAnswers && entry.answers().isEmpty()) {
-      removals.lacks(stored, Removals.ANSWERS);
+    if (hasAccessRecords && entry.answers().isEmpty()) {
+      removals.markMissing(stored, Removals.ACCESS_RECORDS);
     }
-    if (isAnswers && !entry.answers().isEmpty()) {
-      answers(entry, stored.sequence(), record);
-    } else if (!isAnswers && !entry.answers().isEmpty()) {
+    if (hasAccessRecords && !entry.answers().isEmpty()) {
+      addAccessRecords(entry, stored.sequence(), record);
+    } else if (!hasAccessRecords && !entry.answers().isEmpty()) {
       throw new UnprovenException("the proof attaches access records to an entry whose type cannot contain them");
     }
   }
 
   /** The range of access record numbers in an entry. */
-  private record Answers(String node, long start, long first, long last) {
+  private record AccessRange(String node, long start, long first, long last) {
 
-    static Answers of(byte[] entry) {
+    static AccessRange of(byte[] entry) {
       ByteBuffer facts = ByteBuffer.wrap(entry);
       facts.position(Short.toUnsignedInt(facts.getShort(2)) + 4);
       long start = facts.getLong();
@@ -106,7 +106,7 @@ final class EntryClaims {
       long last = facts.getLong();
       byte[] node = new byte[facts.position(facts.position() + SEED).getShort()];
       facts.get(node);
-      return new Answers(new String(node, US_ASCII), start, first, last);
+      return new AccessRange(new String(node, US_ASCII), start, first, last);
     }
 
     /**
@@ -115,7 +115,7 @@ final class EntryClaims {
      * @param before the previous range; null if unknown
      * @param isFirst whether the log has no earlier range
      */
-    Optional<String> gapBehind(@Nullable Answers before, boolean isFirst) {
+    Optional<String> gapAfter(@Nullable AccessRange before, boolean isFirst) {
       long known = before != null && before.start == start ? before.last : 0;
       return (isFirst || before != null) && first > known + 1
           ? Optional.of("answers " + (known + 1) + " to " + (first - 1) + " of " + node)
@@ -123,7 +123,7 @@ final class EntryClaims {
     }
   }
 
-  private void answers(AuditSpan.Entry entry, long sequence, AuditRecord of)
+  private void addAccessRecords(AuditSpan.Entry entry, long sequence, AuditRecord of)
       throws UnprovenException {
     ByteBuffer facts = ByteBuffer.wrap(entry.entry());
     facts.position(Short.toUnsignedInt(facts.getShort(2)) + 4 + 8);
@@ -132,17 +132,17 @@ final class EntryClaims {
     byte[] root = new byte[SEED];
     facts.get(root);
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
-    for (byte[] answer : entry.answers()) {
+    for (byte[] accessRecord : entry.answers()) {
       byte[] number = ByteBuffer.allocate(8).putLong(first + leaves.size()).array();
       byte[] salt = Sha256.of(LABEL, entry.seed(), number);
-      byte[] length = ByteBuffer.allocate(4).putInt(answer.length).array();
-      leaves.put((long) leaves.size(), Sha256.of(new byte[]{0}, Sha256.of(COMMITTED, salt, length, answer)));
-      Fields told = Fields.read(answer);
+      byte[] length = ByteBuffer.allocate(4).putInt(accessRecord.length).array();
+      leaves.put((long) leaves.size(), Sha256.of(new byte[]{0}, Sha256.of(COMMITTED, salt, length, accessRecord)));
+      Fields fields = Fields.read(accessRecord);
       records.add(new Numbered(sequence, leaves.size() - 1,
-          new AuditRecord(of.time(), of.tenant(), of.kind(), 0, told.text(1), told.text(3),
-              told.text(4), told.text(8), told.text(5),
-              told.text(2)),
-          "", told.text(13)));
+          new AuditRecord(of.time(), of.tenant(), of.kind(), 0, fields.text(1), fields.text(3),
+              fields.text(4), fields.text(8), fields.text(5),
+              fields.text(2)),
+          "", fields.text(13)));
     }
     if (leaves.size() != last - first + 1
         || !Arrays.equals(root, Subtrees.root(leaves, 0, leaves.size(), new ArrayDeque<>()))) {

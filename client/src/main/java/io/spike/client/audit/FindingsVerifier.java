@@ -88,13 +88,13 @@ public final class FindingsVerifier {
       String name = names.get(record.tenant());
       Set<String> possible = name == null ? unproven : Set.of(name);
       long matches = possible.stream().filter(each -> query.selects(record, each)).count();
-      if (matches == 0 || surplus.remove(record.place())) {
+      if (matches == 0 || surplus.remove(record.position())) {
         continue;
       }
       if (matches == possible.size() && !query.needsBlindedRequest(record)) {
-        throw new UnprovenException(describe(record.place()) + " matches the query but is missing from the results");
+        throw new UnprovenException(describe(record.position()) + " matches the query but is missing from the results");
       }
-      undecided.add(record.place());
+      undecided.add(record.position());
     }
     if (!surplus.isEmpty()) {
       throw new UnprovenException(
@@ -124,9 +124,9 @@ public final class FindingsVerifier {
   private static void learnName(byte[] entry, List<OpenedPart> parts, Map<Long, String> names)
       throws UnprovenException {
     StoredEntry stored = StoredEntry.read(entry);
-    Descriptor said = stored.kind() == TENANT_CREATED ? BundleVerifier.descriptor(parts, stored) : null;
-    if (said != null) {
-      names.put(Integer.toUnsignedLong(stored.facts().getInt()), said.path());
+    Descriptor descriptor = stored.kind() == TENANT_CREATED ? BundleVerifier.descriptor(parts, stored) : null;
+    if (descriptor != null) {
+      names.put(Integer.toUnsignedLong(stored.facts().getInt()), descriptor.path());
     }
   }
 

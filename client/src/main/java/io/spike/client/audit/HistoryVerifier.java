@@ -30,7 +30,7 @@ public final class HistoryVerifier {
 
   private static final byte[] LABEL = "spike/v1/history".getBytes(US_ASCII);
   /** Pages are at most one megabyte. */
-  private static final int LONGEST_PAGE = 4 << 20;
+  private static final int MAX_PAGE_LENGTH = 4 << 20;
   /** Tenant numbers are unsigned 32-bit integers. */
   private static final long LAST_TENANT = 0xFFFF_FFFFL;
 
@@ -65,7 +65,7 @@ public final class HistoryVerifier {
       throw new UnprovenException("the history has an invalid tenant number: " + begin.tenant());
     }
     TreeHead head = TreeHead.of(begin.checkpoint(), key);
-    EntryClaims told = new EntryClaims(true);
+    EntryClaims claims = new EntryClaims(true);
     long next = 1;
     long entries = 0;
     for (Optional<AuditHistory> read = Optional.of(begin); read.isPresent(); read = page(history)) {
@@ -75,18 +75,18 @@ public final class HistoryVerifier {
           || page.first() != next || page.last() < next || page.last() > head.size()) {
         throw new UnprovenException("a page of the history is missing or belongs to another history");
       }
-      verify(page, head, key, told);
-      told.take().forEach(each);
+      verify(page, head, key, claims);
+      claims.take().forEach(each);
       entries += page.entries().size();
       next = page.last() + 1;
     }
     if (next <= head.size()) {
       throw new UnprovenException("the history is truncated: it ends before its checkpoint");
     }
-    return new Proven(key.name(), begin.checkpoint(), head.size(), begin.tenant(), entries, told.closed());
+    return new Proven(key.name(), begin.checkpoint(), head.size(), begin.tenant(), entries, claims.closed());
   }
 
-  private static void verify(AuditHistory page, TreeHead head, VerifierKey key, EntryClaims told)
+  private static void verify(AuditHistory page, TreeHead head, VerifierKey key, EntryClaims claims)
       throws UnprovenException {
     SortedMap<Long, byte[]> leaves = new TreeMap<>();
     ByteBuffer signed = ByteBuffer.allocate(LABEL.length + head.root().length + 4 + 8 * (2 + page.entries().size()))
@@ -103,16 +103,16 @@ public final class HistoryVerifier {
       signed.putLong(before);
       all.add(stored);
     }
-    Deque<byte[]> beside = new ArrayDeque<>(page.beside());
+    Deque<byte[]> siblings = new ArrayDeque<>(page.beside());
     if (!key.verifies(signed.array(), page.signature())) {
       throw new UnprovenException(
           "the entries do not match the tenant's signed history: one is missing or belongs to another tenant");
     }
-    if (!Arrays.equals(Subtrees.root(leaves, 0, head.size(), beside), head.root()) || !beside.isEmpty()) {
+    if (!Arrays.equals(Subtrees.root(leaves, 0, head.size(), siblings), head.root()) || !siblings.isEmpty()) {
       throw new UnprovenException("the entries do not match the log's checkpoint: one was modified");
     }
     for (int i = 0; i < all.size(); i++) {
-      told.add(page.entries().get(i), all.get(i));
+      claims.add(page.entries().get(i), all.get(i));
     }
   }
 
@@ -133,8 +133,8 @@ public final class HistoryVerifier {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int c = begin; c >= 0 && c != '\n'; c = in.read()) {
       line.write(c);
-      if (line.size() > LONGEST_PAGE) {
-        throw new UnprovenException("a page of the history is longer than " + LONGEST_PAGE + " bytes");
+      if (line.size() > MAX_PAGE_LENGTH) {
+        throw new UnprovenException("a page of the history is longer than " + MAX_PAGE_LENGTH + " bytes");
       }
     }
     return line.toByteArray();

@@ -130,7 +130,7 @@ public final class ProvenQuery {
   boolean selects(SpanRecord record, String tenant) {
     String path = record.fullPath(tenant);
     String target = old ? "" : record.target();
-    long sequence = record.place().sequence();
+    long sequence = record.position().sequence();
     Instant time = instant(record.time());
     return (!flags.containsKey("tenant") || flag("tenant").equals(tenant)
         || (!target.isEmpty() && flag("tenant").equals(target)))

@@ -13,19 +13,19 @@ import java.util.Set;
 final class Removals {
 
   /** Kinds of removable content, using the codes of RecordsRemoved. Only an erasure removes anything else. */
-  static final int ANSWERS = 1;
+  static final int ACCESS_RECORDS = 1;
   static final int DENIAL = 2;
   static final int OTHER = 0;
 
   private static final int TENANT_ERASED = 23;
   private static final int RECORDS_REMOVED = 77;
 
-  private record Place(long tenant, int code) {}
+  private record RecordKey(long tenant, int code) {}
 
   private final Set<Long> erased = new HashSet<>();
   /** The latest removed sequence number for each key; records expire oldest first. */
-  private final Map<Place, Long> removed = new HashMap<>();
-  private final Map<Place, Long> lacking = new HashMap<>();
+  private final Map<RecordKey, Long> removed = new HashMap<>();
+  private final Map<RecordKey, Long> missing = new HashMap<>();
 
   /** Registers an entry that is proven to be in the log. */
   void proven(StoredEntry entry) {
@@ -33,17 +33,17 @@ final class Removals {
     if (entry.kind() == TENANT_ERASED) {
       erased.add(Integer.toUnsignedLong(facts.getInt()));
     } else if (entry.kind() == RECORDS_REMOVED) {
-      removed.merge(new Place(entry.tenant(), facts.get()), facts.getLong(facts.limit() - Long.BYTES), Math::max);
+      removed.merge(new RecordKey(entry.tenant(), facts.get()), facts.getLong(facts.limit() - Long.BYTES), Math::max);
     }
   }
 
-  void lacks(StoredEntry entry, int code) {
-    lacking.merge(new Place(entry.tenant(), code), entry.sequence(), Math::max);
+  void markMissing(StoredEntry entry, int code) {
+    missing.merge(new RecordKey(entry.tenant(), code), entry.sequence(), Math::max);
   }
 
   /** Throws unless proven entries account for all missing content. */
   void requireAccountedFor() throws UnprovenException {
-    for (Map.Entry<Place, Long> each : lacking.entrySet()) {
+    for (Map.Entry<RecordKey, Long> each : missing.entrySet()) {
       if (!erased.contains(each.getKey().tenant) && removed.getOrDefault(each.getKey(), 0L) < each.getValue()) {
         throw new UnprovenException(
             "the records of entry " + each.getValue()

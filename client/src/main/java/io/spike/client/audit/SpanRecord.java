@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param request null if the entry has only the blinded id
  * @param time of the last request that it stands for, nanoseconds since 1970
  */
-record SpanRecord(Found place, long tenant, String target, String actor, String operation, String path, boolean inner,
+record SpanRecord(Found position, long tenant, String target, String actor, String operation, String path, boolean inner,
     String policy, String outcome, String node, @Nullable String request, long time, String presenter, String login) {
 
   private static final Pattern IN_TENANT = Pattern.compile("tenants/([a-z0-9][a-z0-9-]{0,62})/");
@@ -47,50 +47,50 @@ record SpanRecord(Found place, long tenant, String target, String actor, String 
   static List<SpanRecord> of(AuditSpan.Entry entry) throws UnprovenException {
     StoredEntry stored = StoredEntry.read(entry.entry());
     if (stored.kind() == EntryClaims.ACCESS_RECORDED) {
-      return answers(entry, stored);
+      return accessRecords(entry, stored);
     }
-    Descriptor said = BundleVerifier.descriptor(entry.parts(), stored);
-    if (said == null || stored.subject() == LOG || stored.subject() == NODE) {
+    Descriptor descriptor = BundleVerifier.descriptor(entry.parts(), stored);
+    if (descriptor == null || stored.subject() == LOG || stored.subject() == NODE) {
       return List.of();
     }
-    return List.of(isDenial(stored) ? denial(stored, said) : change(stored, said));
+    return List.of(isDenial(stored) ? denial(stored, descriptor) : change(stored, descriptor));
   }
 
-  private static List<SpanRecord> answers(AuditSpan.Entry entry, StoredEntry stored) throws UnprovenException {
+  private static List<SpanRecord> accessRecords(AuditSpan.Entry entry, StoredEntry stored) throws UnprovenException {
     String node = name(stored.facts().position(3 * 8 + 32));
     List<SpanRecord> records = new ArrayList<>();
     for (int i = 0; i < entry.answers().size(); i++) {
       if (entry.answers().get(i).length > 0) {
-        Fields told = Fields.read(entry.answers().get(i));
-        long last = told.numbers().getOrDefault(11L, 0L);
+        Fields fields = Fields.read(entry.answers().get(i));
+        long last = fields.numbers().getOrDefault(11L, 0L);
         records.add(new SpanRecord(new Found(stored.sequence(), i), stored.tenant(),
-            target(stored, told.text(2), told.text(3)), told.text(1), told.text(2), told.text(3), false, told.text(4),
-            told.text(8), node, told.text(6).isEmpty() ? null : told.text(6),
-            last == 0 ? told.numbers().getOrDefault(7L, 0L) : last, told.text(12), told.text(13)));
+            target(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3), false, fields.text(4),
+            fields.text(8), node, fields.text(6).isEmpty() ? null : fields.text(6),
+            last == 0 ? fields.numbers().getOrDefault(7L, 0L) : last, fields.text(12), fields.text(13)));
       }
     }
     return records;
   }
 
-  private static SpanRecord denial(StoredEntry stored, Descriptor said) {
+  private static SpanRecord denial(StoredEntry stored, Descriptor descriptor) {
     ByteBuffer facts = stored.facts().position(4 + 8);
     long last = facts.getLong();
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
-        target(stored, said.operation(), said.path()), said.actor(), said.operation(), said.path(), true, said.policy(),
-        "denied", stored.kind() == DENIED ? "" : name(facts), said.reason().isEmpty() ? null : said.reason(), last,
-        said.presenter(), said.login());
+        target(stored, descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(), descriptor.path(), true, descriptor.policy(),
+        "denied", stored.kind() == DENIED ? "" : name(facts), descriptor.reason().isEmpty() ? null : descriptor.reason(), last,
+        descriptor.presenter(), descriptor.login());
   }
 
-  private static SpanRecord change(StoredEntry stored, Descriptor said) {
-    String path = said.path();
+  private static SpanRecord change(StoredEntry stored, Descriptor descriptor) {
+    String path = descriptor.path();
     boolean inner = stored.subject() == SECRET || stored.subject() == SCOPE;
     if (stored.subject() == NOTE && (path.equals("secrets") || path.startsWith("secret/"))) {
       inner = true;
       path = path.equals("secrets") ? "spike/system/secret" : path.substring("secret/".length());
     }
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), stored.subject() == TENANT ? path : "",
-        said.actor(), EntryOperations.of(stored, said.path()), path, inner, said.policy(), "", "", null, stored.time(),
-        said.presenter(), said.login());
+        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, inner, descriptor.policy(), "", "", null, stored.time(),
+        descriptor.presenter(), descriptor.login());
   }
 
   private static String target(StoredEntry stored, String operation, String path) {

@@ -81,19 +81,19 @@ public final class SpanVerifier {
     for (AuditSpan.Entry entry : read.entries()) {
       leaves.put(first - 1 + leaves.size(), Sha256.of(new byte[]{0}, entry.entry()));
     }
-    Deque<byte[]> beside = new ArrayDeque<>(read.beside());
-    byte[] root = Subtrees.root(leaves, 0, head.size(), beside);
-    if (!beside.isEmpty() || !Arrays.equals(root, head.root())) {
+    Deque<byte[]> siblings = new ArrayDeque<>(read.beside());
+    byte[] root = Subtrees.root(leaves, 0, head.size(), siblings);
+    if (!siblings.isEmpty() || !Arrays.equals(root, head.root())) {
       throw new UnprovenException("the entries in this span do not match the log: one is missing or was modified");
     }
-    EntryClaims told = new EntryClaims(false);
+    EntryClaims claims = new EntryClaims(false);
     for (AuditSpan.Support support : read.support()) {
       StoredEntry stored = StoredEntry.read(support.entry());
       if (!head.includes(support.entry(), stored.sequence() - 1, support.inclusion())) {
         throw new UnprovenException("the proof includes an entry from outside its range that is not in the log");
       }
       BundleVerifier.descriptor(support.parts(), stored);
-      told.support(stored);
+      claims.support(stored);
     }
     for (int i = 0; i < read.entries().size(); i++) {
       AuditSpan.Entry entry = read.entries().get(i);
@@ -101,8 +101,8 @@ public final class SpanVerifier {
       if (stored.sequence() != first + i) {
         throw new UnprovenException("an entry's sequence number does not match its place in the span");
       }
-      told.add(entry, stored);
+      claims.add(entry, stored);
     }
-    return new Proven(key.name(), read.checkpoint(), head.size(), first, last, told.take(), told.closed());
+    return new Proven(key.name(), read.checkpoint(), head.size(), first, last, claims.take(), claims.closed());
   }
 }

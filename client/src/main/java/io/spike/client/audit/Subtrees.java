@@ -18,12 +18,12 @@ final class Subtrees {
    * The root over the leaves from {@code begin} (inclusive) to {@code end} (exclusive).
    *
    * @param leaves known leaf hashes by index, all within that range
-   * @param beside hashes of the subtrees with no known leaf, left to right; removed as they are used
+   * @param siblings hashes of the subtrees with no known leaf, left to right; removed as they are used
    */
-  static byte[] root(SortedMap<Long, byte[]> leaves, long begin, long end, Deque<byte[]> beside)
+  static byte[] root(SortedMap<Long, byte[]> leaves, long begin, long end, Deque<byte[]> siblings)
       throws UnprovenException {
     if (leaves.isEmpty()) {
-      byte[] hash = beside.poll();
+      byte[] hash = siblings.poll();
       if (hash == null || hash.length != HASH) {
         throw new UnprovenException("the proof has the wrong length");
       }
@@ -33,7 +33,7 @@ final class Subtrees {
       return Objects.requireNonNull(leaves.get(begin));
     }
     long middle = begin + Long.highestOneBit(end - begin - 1);
-    return Sha256.of(new byte[]{1}, root(leaves.headMap(middle), begin, middle, beside),
-        root(leaves.tailMap(middle), middle, end, beside));
+    return Sha256.of(new byte[]{1}, root(leaves.headMap(middle), begin, middle, siblings),
+        root(leaves.tailMap(middle), middle, end, siblings));
   }
 }

@@ -42,12 +42,12 @@ final class CallerAttestor extends ChannelInboundHandlerAdapter implements Serve
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
     if (message instanceof EpollDomainSocketChannel accepted) {
-      note(accepted);
+      recordCaller(accepted);
     }
     super.channelRead(context, message);
   }
 
-  private void note(EpollDomainSocketChannel accepted) {
+  private void recordCaller(EpollDomainSocketChannel accepted) {
     try {
       PeerCredentials credentials = accepted.peerCredentials();
       OptionalLong started = CallingProcess.startOf(credentials.pid());

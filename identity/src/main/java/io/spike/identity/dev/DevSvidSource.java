@@ -72,7 +72,7 @@ public final class DevSvidSource implements SvidSource {
       next = issue(current.generation() + 1);
       publish(next);
     }
-    tell(next);
+    notifyListeners(next);
   }
 
   /** Replaces the bundles, for example to remove a trust domain. The next rotation restores the authority's bundle. */
@@ -82,7 +82,7 @@ public final class DevSvidSource implements SvidSource {
       next = new Identity(current.generation() + 1, id, current.chain(), current.key(), bundles);
       publish(next);
     }
-    tell(next);
+    notifyListeners(next);
   }
 
   private void publish(Identity next) {
@@ -93,7 +93,7 @@ public final class DevSvidSource implements SvidSource {
     renewal = authority.atHalfLife(rotate);
   }
 
-  private void tell(Identity next) {
+  private void notifyListeners(Identity next) {
     for (Consumer<Identity> listener : listeners) {
       listener.accept(next);
     }

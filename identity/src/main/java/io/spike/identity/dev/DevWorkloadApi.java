@@ -112,14 +112,14 @@ public final class DevWorkloadApi implements AutoCloseable {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     }
     if (Files.exists(socket)) {
-      if (answers(socket)) {
+      if (isListening(socket)) {
         throw new IOException("cannot listen on " + socket + ": another process is already listening");
       }
       Files.delete(socket);
     }
   }
 
-  private static boolean answers(Path socket) {
+  private static boolean isListening(Path socket) {
     try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       return channel.connect(UnixDomainSocketAddress.of(socket));
     } catch (IOException _) {

@@ -37,7 +37,7 @@ record JwtAuthority(String keyId, KeyPair keys) {
     return new JwtAuthority(UUID.randomUUID().toString(), X509Authority.newKeys());
   }
 
-  String sign(SpiffeId id, List<String> audience, Duration life) {
+  String sign(SpiffeId id, List<String> audience, Duration lifetime) {
     long now = Instant.now().getEpochSecond();
     StringWriter claims = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), claims)) {
@@ -48,7 +48,7 @@ record JwtAuthority(String keyId, KeyPair keys) {
         json.writeString(one);
       }
       json.writeEndArray();
-      json.writeNumberProperty("exp", now + Math.max(1, life.toSeconds()));
+      json.writeNumberProperty("exp", now + Math.max(1, lifetime.toSeconds()));
       json.writeNumberProperty("iat", now);
       json.writeEndObject();
     }
@@ -92,7 +92,7 @@ record JwtAuthority(String keyId, KeyPair keys) {
 
   private static Optional<SpiffeId> subject(byte[] claims, String audience) {
     String id = "";
-    boolean isMeant = false;
+    boolean hasAudience = false;
     boolean isValid = false;
     try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), claims)) {
       json.nextToken();
@@ -103,14 +103,14 @@ record JwtAuthority(String keyId, KeyPair keys) {
           case "exp" -> isValid = json.getLongValue() > Instant.now().getEpochSecond();
           case "aud" -> {
             while (json.nextToken() != JsonToken.END_ARRAY) {
-              isMeant |= json.getString().equals(audience);
+              hasAudience |= json.getString().equals(audience);
             }
           }
           default -> json.skipChildren();
         }
       }
     }
-    return isMeant && isValid ? Optional.of(SpiffeId.parse(id)) : Optional.empty();
+    return hasAudience && isValid ? Optional.of(SpiffeId.parse(id)) : Optional.empty();
   }
 
   private static byte[] decode(String text) {

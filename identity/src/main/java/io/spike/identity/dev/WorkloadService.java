@@ -123,7 +123,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
 
   @Override
   public void fetchJWTSVID(JWTSVIDRequest request, StreamObserver<JWTSVIDResponse> observer) {
-    answer(observer, () -> jwtSvids(CallerAttestor.CALLER.get(), request));
+    respond(observer, () -> jwtSvids(CallerAttestor.CALLER.get(), request));
   }
 
   private JWTSVIDResponse jwtSvids(CallingProcess caller, JWTSVIDRequest request) {
@@ -146,7 +146,7 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
 
   @Override
   public void validateJWTSVID(ValidateJWTSVIDRequest request, StreamObserver<ValidateJWTSVIDResponse> observer) {
-    answer(observer, () -> validated(request));
+    respond(observer, () -> validated(request));
   }
 
   private ValidateJWTSVIDResponse validated(ValidateJWTSVIDRequest request) {
@@ -168,10 +168,10 @@ final class WorkloadService extends SpiffeWorkloadAPIImplBase {
     }
   }
 
-  private static <T> void answer(StreamObserver<T> observer, Supplier<T> answer) {
+  private static <T> void respond(StreamObserver<T> observer, Supplier<T> response) {
     T message;
     try {
-      message = answer.get();
+      message = response.get();
     } catch (StatusRuntimeException e) {
       observer.onError(e);
       return;

@@ -42,7 +42,7 @@ final class X509Authority {
 
   /** SPIRE's allowance for clocks that are behind. */
   private static final Duration BACK_DATED = Duration.ofSeconds(10);
-  private static final Duration OWN_LIFE = Duration.ofDays(365);
+  private static final Duration CA_LIFETIME = Duration.ofDays(365);
   private static final int SERIAL_BITS = 127;
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -58,7 +58,7 @@ final class X509Authority {
   static X509Authority create(String trustDomain) {
     X500Principal name = new X500Principal("O=SPIKE development, CN=" + trustDomain);
     KeyPair keys = newKeys();
-    X509Certificate certificate = new Builder(name, name, keys.getPublic(), OWN_LIFE)
+    X509Certificate certificate = new Builder(name, name, keys.getPublic(), CA_LIFETIME)
         .extension(Extension.basicConstraints, true, new BasicConstraints(true))
         .extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
         .extension(Extension.subjectAlternativeName, false, uri("spiffe://" + trustDomain))
@@ -71,13 +71,13 @@ final class X509Authority {
   }
 
   /** Nexus also gets the name localhost: clients unaware of SPIFFE check the host name. */
-  X509Certificate sign(SpiffeId id, PublicKey key, Duration life) {
-    return sign(id, id.path().startsWith("/spike/nexus") ? List.of("localhost") : List.of(), key, life);
+  X509Certificate sign(SpiffeId id, PublicKey key, Duration lifetime) {
+    return sign(id, id.path().startsWith("/spike/nexus") ? List.of("localhost") : List.of(), key, lifetime);
   }
 
-  X509Certificate sign(SpiffeId id, List<String> dnsNames, PublicKey key, Duration life) {
+  X509Certificate sign(SpiffeId id, List<String> dnsNames, PublicKey key, Duration lifetime) {
     Builder leaf = new Builder(certificate.getSubjectX500Principal(), new X500Principal("O=SPIKE development"), key,
-        life);
+        lifetime);
     // The authority's name survives its rotation; the key identifier tells the two apart. It is copied, because CAs compute it in different ways.
     byte[] identifier = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
     if (identifier != null) {
@@ -118,12 +118,12 @@ final class X509Authority {
   private static final class Builder {
     private final JcaX509v3CertificateBuilder certificate;
 
-    Builder(X500Principal issuer, X500Principal subject, PublicKey key, Duration life) {
+    Builder(X500Principal issuer, X500Principal subject, PublicKey key, Duration lifetime) {
       Instant now = Instant.now();
       this.certificate = new JcaX509v3CertificateBuilder(issuer, new BigInteger(SERIAL_BITS, RANDOM),
           Date.from(now.minus(BACK_DATED)),
           // Round up: certificates have whole seconds and must not expire earlier than promised.
-          Date.from(now.plus(life).plusMillis(999).truncatedTo(ChronoUnit.SECONDS)), subject, key);
+          Date.from(now.plus(lifetime).plusMillis(999).truncatedTo(ChronoUnit.SECONDS)), subject, key);
       try {
         certificate.addExtension(Extension.subjectKeyIdentifier, false,
             new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));

@@ -284,10 +284,10 @@ public final class GrpcCall implements AutoCloseable {
             "headers exceed " + MAX_HEADER_BLOCK_BYTES + " bytes");
       }
     }
-    understand(Hpack.decode(block.toByteArray()), first.has(END_STREAM));
+    processHeaders(Hpack.decode(block.toByteArray()), first.has(END_STREAM));
   }
 
-  private void understand(List<String> headers, boolean last) throws IOException {
+  private void processHeaders(List<String> headers, boolean last) throws IOException {
     String httpStatus = valueOf(headers, ":status");
     if (!headersSeen) {
       if (httpStatus == null) {

@@ -28,7 +28,7 @@ final class Hpack {
   private static final int LITERAL_INDEXED = 0x40;
   private static final int SIZE_UPDATE = 0x20;
   private static final int HUFFMAN = 0x80;
-  private static final int LARGEST_INTEGER = 1 << 24;
+  private static final int MAX_INTEGER = 1 << 24;
 
   private Hpack() {}
 
@@ -126,8 +126,8 @@ final class Hpack {
       }
       for (int shift = 0;; shift += 7) {
         int octet = next();
-        value += shift > 21 ? LARGEST_INTEGER : (octet & 0x7f) << shift;
-        if (value >= LARGEST_INTEGER || value < 0) {
+        value += shift > 21 ? MAX_INTEGER : (octet & 0x7f) << shift;
+        if (value >= MAX_INTEGER || value < 0) {
           throw malformed("a header block contains an integer that is out of range");
         }
         if (octet < 0x80) {

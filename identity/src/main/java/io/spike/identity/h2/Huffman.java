@@ -6,10 +6,10 @@ package io.spike.identity.h2;
  */
 final class Huffman {
 
-  private static final int SHORTEST = 5;
-  private static final int LONGEST = 30;
+  private static final int MIN_CODE_BITS = 5;
+  private static final int MAX_CODE_BITS = 30;
   private static final int EOS = 256;
-  private static final int LONGEST_PADDING = 7;
+  private static final int MAX_PADDING_BITS = 7;
 
   /** One letter per symbol 0..256: {@code A} for a code of 5 bits, {@code Z} for one of 30. */
   private static final String LENGTHS = "ISXXXXXXXTZXXZXXXXXXXXZXXXXXXXXXBFFHIBDGFFDGDBBBAAABBBBBBBCDKBHF"
@@ -17,32 +17,32 @@ final class Huffman {
       + "PRPPRRRSRSSSSSTSTTRSTSSSSQRSRSSTRQPRRSSQSRRTQRSSQQRQSRSSPRRRSRRS"
       + "VVPORSRUVVVWWVTUOQVWWVWTQQVVXWWWPTPQRQQSRRUUTTVSVWVVWWWWWXWWWWWVZ";
 
-  private static final int[] FIRST_CODE = new int[LONGEST + 2];
-  private static final int[] FIRST_INDEX = new int[LONGEST + 2];
+  private static final int[] FIRST_CODE = new int[MAX_CODE_BITS + 2];
+  private static final int[] FIRST_INDEX = new int[MAX_CODE_BITS + 2];
   private static final char[] SYMBOLS = new char[LENGTHS.length()];
 
   static {
     int code = 0;
     int index = 0;
-    for (int length = SHORTEST; length <= LONGEST; length++) {
+    for (int length = MIN_CODE_BITS; length <= MAX_CODE_BITS; length++) {
       FIRST_CODE[length] = code;
       FIRST_INDEX[length] = index;
       for (int symbol = 0; symbol < LENGTHS.length(); symbol++) {
-        if (LENGTHS.charAt(symbol) - 'A' + SHORTEST == length) {
+        if (LENGTHS.charAt(symbol) - 'A' + MIN_CODE_BITS == length) {
           SYMBOLS[index++] = (char) symbol;
           code++;
         }
       }
       code <<= 1;
     }
-    FIRST_INDEX[LONGEST + 1] = index;
+    FIRST_INDEX[MAX_CODE_BITS + 1] = index;
   }
 
   private Huffman() {}
 
   /** The text in {@code length} bytes of {@code block} from {@code offset}, as Latin-1. */
   static String decode(byte[] block, int offset, int length) throws Http2Exception {
-    StringBuilder text = new StringBuilder(length * 8 / SHORTEST);
+    StringBuilder text = new StringBuilder(length * 8 / MIN_CODE_BITS);
     int code = 0;
     int bits = 0;
     for (int i = 0; i < length * 8; i++) {
@@ -50,7 +50,7 @@ final class Huffman {
       code = code << 1 | bit;
       bits++;
       int symbol = symbolOf(code, bits);
-      if (symbol == EOS || bits > LONGEST) {
+      if (symbol == EOS || bits > MAX_CODE_BITS) {
         throw new Http2Exception(Http2Exception.COMPRESSION_ERROR, "a header has a malformed Huffman code");
       }
       if (symbol >= 0) {
@@ -60,14 +60,14 @@ final class Huffman {
       }
     }
     // Padding is the beginning of EOS: fewer than eight bits, all of them ones.
-    if (bits > LONGEST_PADDING || code != (1 << bits) - 1) {
+    if (bits > MAX_PADDING_BITS || code != (1 << bits) - 1) {
       throw new Http2Exception(Http2Exception.COMPRESSION_ERROR, "a header has malformed Huffman padding");
     }
     return text.toString();
   }
 
   private static int symbolOf(int code, int bits) {
-    if (bits < SHORTEST || bits > LONGEST) {
+    if (bits < MIN_CODE_BITS || bits > MAX_CODE_BITS) {
       return -1;
     }
     int index = FIRST_INDEX[bits] + code - FIRST_CODE[bits];

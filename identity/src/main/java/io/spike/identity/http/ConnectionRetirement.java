@@ -65,7 +65,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
         goAways.computeIfAbsent(http2, _ -> goAwayLater(http2, session));
       }
     } else {
-      sayCloseWhenDue(connection.getEndPoint(), session, request, response);
+      closeWhenDue(connection.getEndPoint(), session, request, response);
     }
     return super.handle(request, response, callback);
   }
@@ -86,7 +86,7 @@ final class ConnectionRetirement extends Handler.Wrapper implements Connection.L
     }, DRAIN_MILLIS, TimeUnit.MILLISECONDS));
   }
 
-  private void sayCloseWhenDue(EndPoint endPoint, SSLSession session, Request request, Response response) {
+  private void closeWhenDue(EndPoint endPoint, SSLSession session, Request request, Response response) {
     long due = dueMillis(endPoint, session);
     if (System.currentTimeMillis() - endPoint.getCreatedTimeStamp() > due) {
       response.getHeaders().put(HttpHeader.CONNECTION, "close");

@@ -166,11 +166,11 @@ class DevWorkloadApiTest {
     listen(NEXUS);
     withStub(true, stub -> {
       String token = stub.fetchJWTSVID(JWTSVIDRequest.newBuilder().addAudience("a").build()).getSvids(0).getSvid();
-      ValidateJWTSVIDRequest question = ValidateJWTSVIDRequest.newBuilder().setAudience("a").setSvid(token).build();
+      ValidateJWTSVIDRequest request = ValidateJWTSVIDRequest.newBuilder().setAudience("a").setSvid(token).build();
       authority.rotateAuthority();
-      assertThat(stub.validateJWTSVID(question).getSpiffeId()).isEqualTo(NEXUS.toString());
+      assertThat(stub.validateJWTSVID(request).getSpiffeId()).isEqualTo(NEXUS.toString());
       authority.retireOldAuthorities();
-      assertThatThrownBy(() -> stub.validateJWTSVID(question)).hasMessageContaining("INVALID_ARGUMENT");
+      assertThatThrownBy(() -> stub.validateJWTSVID(request)).hasMessageContaining("INVALID_ARGUMENT");
     });
   }
 

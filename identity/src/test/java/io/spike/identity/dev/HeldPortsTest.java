@@ -21,14 +21,14 @@ class HeldPortsTest {
     try (HeldPorts ports = new HeldPorts()) {
       int port = ports.next();
       for (int round = 0; round < 3; round++) {
-        refused(port);
+        assertRefused(port);
         try (ServerSocket server = new ServerSocket(port, 8, LOOPBACK);
             Socket client = new Socket(LOOPBACK, port);
             Socket served = server.accept()) {
           assertThat(served.getPort()).isEqualTo(client.getLocalPort());
         }
       }
-      refused(port);
+      assertRefused(port);
     }
   }
 
@@ -54,7 +54,7 @@ class HeldPortsTest {
     }
   }
 
-  private static void refused(int port) {
+  private static void assertRefused(int port) {
     assertThatThrownBy(() -> new Socket(LOOPBACK, port).close()).isInstanceOf(ConnectException.class);
   }
 }

@@ -68,7 +68,7 @@ class GrpcCallTest {
   void messagesAreReassembledAtAnyFrameBoundary() throws Exception {
     byte[] both = concat(message("first"), message("second"));
     for (int cut = 0; cut <= both.length; cut++) {
-      try (ScriptedServer _ = new ScriptedServer(directory.resolve("cut" + cut), script().answerHeaders()
+      try (ScriptedServer _ = new ScriptedServer(directory.resolve("cut" + cut), script().responseHeaders()
           .frame(FrameChannel.DATA, 0, 1, Arrays.copyOf(both, cut))
           .frame(FrameChannel.DATA, 0, 1, Arrays.copyOfRange(both, cut, both.length))
           .trailers("grpc-status", "0").bytes());
@@ -81,16 +81,16 @@ class GrpcCallTest {
   /** The SPIFFE Workload Endpoint specification forbids retrying this status. */
   @Test
   void invalidArgumentIsNotRetried() throws Exception {
-    byte[] words = script().trailers(":status", "200", "content-type", "application/grpc", "grpc-status", "3",
+    byte[] response = script().trailers(":status", "200", "content-type", "application/grpc", "grpc-status", "3",
         "grpc-message", "no such thing").bytes();
     Path socket = directory.resolve("agent");
     Duration enough = Duration.ofMinutes(1);
-    try (FakeAgent agent = new FakeAgent(socket, words, 1)) {
+    try (FakeAgent agent = new FakeAgent(socket, response, 1)) {
       assertThatThrownBy(() -> WorkloadApi.fetch("unix://" + socket, enough, _ -> true))
           .hasMessage("the Workload API at " + socket + " returned no usable identity: InvalidArgument: no such thing");
       assertThat(agent.callers()).isEqualTo(1);
     }
-    try (FakeAgent _ = new FakeAgent(socket, words, 1)) {
+    try (FakeAgent _ = new FakeAgent(socket, response, 1)) {
       assertThatThrownBy(() -> WorkloadSvidSource.open("unix://" + socket, enough, _ -> true))
           .hasMessage("the Workload API at " + socket + " returned no usable identity: InvalidArgument: no such thing");
     }
@@ -114,8 +114,8 @@ class GrpcCallTest {
       try (GrpcCall call = open()) {
         assertThat(all(call)).containsExactly("padded");
       }
-      String heard = HexFormat.of().formatHex(server.heard());
-      assertThat(heard).as("preface").startsWith(HexFormat.of().formatHex(
+      String received = HexFormat.of().formatHex(server.received());
+      assertThat(received).as("preface").startsWith(HexFormat.of().formatHex(
           "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII)))
           .as("settings acknowledged").contains("000000040100000000")
           .as("ping acknowledged").contains("0000080601000000000102030405060708")
@@ -127,7 +127,7 @@ class GrpcCallTest {
   @Test
   void receivesMessageLargerThanWindow() throws Exception {
     byte[] large = message("x".repeat(1_000_000));
-    Script script = script().answerHeaders();
+    Script script = script().responseHeaders();
     for (int at = 0; at < large.length; at += 16_384) {
       script.frame(FrameChannel.DATA, 0, 1, Arrays.copyOfRange(large, at, Math.min(large.length, at + 16_384)));
     }
@@ -136,7 +136,7 @@ class GrpcCallTest {
 
   @Test
   void statusErrorHasNameAndDecodedMessage() {
-    byte[] script = script().answerHeaders()
+    byte[] script = script().responseHeaders()
         .trailers("grpc-status", "7", "grpc-message", "no identity%20issued %E2%82%AC%0A%zz").bytes();
     assertThatThrownBy(() -> messages(script)).isInstanceOf(GrpcStatusException.class)
         .hasMessage("PermissionDenied: no identity issued € %zz")
@@ -178,25 +178,25 @@ class GrpcCallTest {
             "unexpected CONTINUATION frame"),
         arguments("an interrupted block", script().frame(FrameChannel.HEADERS, 0, 1, ok).settings().bytes(),
             "a header block was interrupted by another frame"),
-        arguments("too much padding", script().answerHeaders().frame(FrameChannel.DATA, 0x8, 1, (byte) 9, (byte) 0)
+        arguments("too much padding", script().responseHeaders().frame(FrameChannel.DATA, 0x8, 1, (byte) 9, (byte) 0)
             .bytes(), "a frame's padding exceeds its length"),
         arguments("no status", script().frame(FrameChannel.HEADERS, 4, 1, headers("a", "b")).bytes(),
             "the response has no HTTP status"),
         arguments("not gRPC", script().frame(FrameChannel.HEADERS, 4, 1, headers(":status", "404", "content-type",
             "text/html")).bytes(), "expected a gRPC response, but got HTTP status 404 with content type text/html"),
-        arguments("an end without status", script().answerHeaders().frame(FrameChannel.DATA, 1, 1).bytes(),
+        arguments("an end without status", script().responseHeaders().frame(FrameChannel.DATA, 1, 1).bytes(),
             "the call ended without a gRPC status"),
-        arguments("an end within a message", script().answerHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 0,
+        arguments("an end within a message", script().responseHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 0,
             (byte) 0).trailers("grpc-status", "0").bytes(), "the call ended in the middle of a message"),
-        arguments("a compressed message", script().answerHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 1, (byte) 0,
+        arguments("a compressed message", script().responseHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 1, (byte) 0,
             (byte) 0, (byte) 0, (byte) 0).bytes(), "received a compressed message, but compression was not negotiated"),
-        arguments("an enormous message", script().answerHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 0, (byte) 1,
+        arguments("an enormous message", script().responseHeaders().frame(FrameChannel.DATA, 0, 1, (byte) 0, (byte) 1,
             (byte) 0, (byte) 0, (byte) 0).bytes(), "a message exceeds 4194304 bytes"),
         arguments("a reset", script().frame(FrameChannel.RST_STREAM, 0, 1, new byte[]{0, 0, 0, 7}).bytes(),
             "the server reset the call with HTTP/2 error 7"),
         arguments("a GOAWAY frame", script().frame(FrameChannel.GOAWAY, 0, 0, new byte[8]).bytes(),
             "the server sent GOAWAY"),
-        arguments("a status that is no number", script().answerHeaders().trailers("grpc-status", "x").bytes(),
+        arguments("a status that is no number", script().responseHeaders().trailers("grpc-status", "x").bytes(),
             "grpc-status is not a number"),
         arguments("endless headers", endlessHeaders(), "headers exceed 16384 bytes"));
   }
@@ -208,8 +208,8 @@ class GrpcCallTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("broken")
-  void protocolViolationHasSpecificMessage(String what, byte[] script, String sentence) {
-    assertThatThrownBy(() -> messages(script)).isInstanceOf(IOException.class).hasMessage(sentence);
+  void protocolViolationHasSpecificMessage(String description, byte[] script, String expectedMessage) {
+    assertThatThrownBy(() -> messages(script)).isInstanceOf(IOException.class).hasMessage(expectedMessage);
   }
 
   @Test
@@ -234,7 +234,7 @@ class GrpcCallTest {
 
   @Test
   void randomCorruptionThrowsOnlyIoException() throws Exception {
-    byte[] whole = script().answerHeaders().frame(FrameChannel.DATA, 0, 1, message("hello"))
+    byte[] whole = script().responseHeaders().frame(FrameChannel.DATA, 0, 1, message("hello"))
         .trailers("grpc-status", "0").bytes();
     Random random = new Random(17);
     for (int i = 0; i < 300; i++) {
@@ -263,22 +263,22 @@ class GrpcCallTest {
   @Test
   void requestIsOneHeadersAndOneDataFrame() throws Exception {
     try (ScriptedServer server = new ScriptedServer(directory.resolve("s"),
-        script().answerHeaders().trailers("grpc-status", "0").bytes())) {
+        script().responseHeaders().trailers("grpc-status", "0").bytes())) {
       try (GrpcCall call = open()) {
         assertThat(all(call)).isEmpty();
       }
-      ByteBuffer heard = ByteBuffer.wrap(server.heard());
-      heard.position(24 + 9 + 18);
-      int length = heard.getInt() >>> 8;
-      assertThat(heard.get()).isEqualTo((byte) 0x4);
-      assertThat(heard.getInt()).isEqualTo(1);
+      ByteBuffer received = ByteBuffer.wrap(server.received());
+      received.position(24 + 9 + 18);
+      int length = received.getInt() >>> 8;
+      assertThat(received.get()).isEqualTo((byte) 0x4);
+      assertThat(received.getInt()).isEqualTo(1);
       byte[] block = new byte[length];
-      heard.get(block);
+      received.get(block);
       assertThat(Hpack.decode(block)).containsExactly(":method", "POST", ":scheme", "http", ":path", "/S/M",
           ":authority", "localhost", "content-type", "application/grpc", "user-agent", "spike-java", "te", "trailers",
           "a", "b");
       byte[] data = new byte[14];
-      heard.get(data);
+      received.get(data);
       assertThat(HexFormat.of().formatHex(data)).isEqualTo("000005" + "00" + "01" + "00000001" + "0000000000");
     }
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 final class ScriptedServer implements AutoCloseable {
 
   private final ServerSocketChannel server;
-  private final CompletableFuture<byte[]> heard = new CompletableFuture<>();
+  private final CompletableFuture<byte[]> received = new CompletableFuture<>();
 
   ScriptedServer(Path socket, byte[] script) throws IOException {
     server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -24,26 +24,26 @@ final class ScriptedServer implements AutoCloseable {
   }
 
   private void serve(byte[] script) {
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    ByteArrayOutputStream input = new ByteArrayOutputStream();
     try (SocketChannel caller = server.accept()) {
-      ByteBuffer words = ByteBuffer.wrap(script);
-      while (words.hasRemaining()) {
-        caller.write(words);
+      ByteBuffer output = ByteBuffer.wrap(script);
+      while (output.hasRemaining()) {
+        caller.write(output);
       }
       ByteBuffer buffer = ByteBuffer.allocate(4096);
       while (caller.read(buffer) >= 0) {
-        said.write(buffer.array(), 0, buffer.position());
+        input.write(buffer.array(), 0, buffer.position());
         buffer.clear();
       }
-      heard.complete(said.toByteArray());
+      received.complete(input.toByteArray());
     } catch (IOException e) {
-      heard.completeExceptionally(e);
+      received.completeExceptionally(e);
     }
   }
 
   /** Everything that the client sent before it closed. */
-  byte[] heard() {
-    return heard.join();
+  byte[] received() {
+    return received.join();
   }
 
   @Override
@@ -66,7 +66,7 @@ final class ScriptedServer implements AutoCloseable {
       return frame(FrameChannel.SETTINGS, 0, 0);
     }
 
-    Script answerHeaders() {
+    Script responseHeaders() {
       return frame(FrameChannel.HEADERS, 0x4, 1, headers(":status", "200", "content-type", "application/grpc"));
     }
 

@@ -216,15 +216,15 @@ class MtlsServerTest {
   @Test
   void concurrentResponsesReachTheirCallers() throws Exception {
     int callers = 50;
-    CountDownLatch here = new CountDownLatch(callers);
+    CountDownLatch arrived = new CountDownLatch(callers);
     Handler echo = new Handler.Abstract() {
       @Override
       public boolean handle(Request request, Response response, Callback callback) {
         String path = Request.getPathInContext(request);
         MtlsRequest.virtualThreads(request).execute(() -> {
           if (!path.equals("/")) {
-            here.countDown();
-            awaitAll(here);
+            arrived.countDown();
+            awaitAll(arrived);
           }
           // Together, the responses exceed the connection's flow-control window.
           response.write(true, ByteBuffer.wrap(path.repeat(2000).getBytes(StandardCharsets.UTF_8)), callback);
@@ -235,20 +235,20 @@ class MtlsServerTest {
     try (MtlsServer server = MtlsServer.start(TestNet.settings(nexus), echo);
         HttpClient client = TestNet.client(pilot, HttpClient.Version.HTTP_2)) {
       get(client, server.port());
-      Map<String, CompletableFuture<HttpResponse<String>>> answers = new HashMap<>();
+      Map<String, CompletableFuture<HttpResponse<String>>> responses = new HashMap<>();
       for (int i = 0; i < callers; i++) {
         String path = "/caller-" + i;
-        answers.put(path, client.sendAsync(TestNet.request(server.port(), path).build(), BodyHandlers.ofString()));
+        responses.put(path, client.sendAsync(TestNet.request(server.port(), path).build(), BodyHandlers.ofString()));
       }
-      answers.forEach((path, response) -> assertThat(response.join().body()).isEqualTo(path.repeat(2000)));
+      responses.forEach((path, response) -> assertThat(response.join().body()).isEqualTo(path.repeat(2000)));
     }
   }
 
   @Test
   void massCancellationDoesNotAffectOtherRequests() throws Exception {
     int callers = 512;
-    CountDownLatch here = new CountDownLatch(callers + 1);
-    CountDownLatch givenUp = new CountDownLatch(callers);
+    CountDownLatch arrived = new CountDownLatch(callers + 1);
+    CountDownLatch cancelled = new CountDownLatch(callers);
     CompletableFuture<Runnable> held = new CompletableFuture<>();
     Handler stalled = new Handler.Abstract.NonBlocking() {
       @Override
@@ -258,12 +258,12 @@ class MtlsServerTest {
           case "/" -> reply.run();
           case "/held" -> {
             held.complete(reply);
-            here.countDown();
+            arrived.countDown();
           }
           default -> {
-            Request.addCompletionListener(request, _ -> givenUp.countDown());
+            Request.addCompletionListener(request, _ -> cancelled.countDown());
             request.addFailureListener(callback::failed);
-            here.countDown();
+            arrived.countDown();
           }
         }
         return true;
@@ -280,9 +280,9 @@ class MtlsServerTest {
         calls.add(client.sendAsync(TestNet.request(server.port(), "/stalled").timeout(TIMEOUT).build(),
             BodyHandlers.ofString()));
       }
-      awaitAll(here);
+      awaitAll(arrived);
       calls.forEach(call -> call.cancel(true));
-      awaitAll(givenUp);
+      awaitAll(cancelled);
       held.join().run();
       assertThat(other.join().body()).isEqualTo("+");
     }
@@ -371,20 +371,20 @@ class MtlsServerTest {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
       if (Request.getPathInContext(request).equals("/async")) {
-        MtlsRequest.body(request).whenComplete((body, failure) -> answer(response, callback, body, failure));
+        MtlsRequest.body(request).whenComplete((body, failure) -> respond(response, callback, body, failure));
       } else {
         MtlsRequest.virtualThreads(request).execute(() -> {
           try {
-            answer(response, callback, MtlsRequest.readBody(request), null);
+            respond(response, callback, MtlsRequest.readBody(request), null);
           } catch (IOException e) {
-            answer(response, callback, null, e);
+            respond(response, callback, null, e);
           }
         });
       }
       return true;
     }
 
-    private static void answer(Response response, Callback callback, byte @Nullable [] body,
+    private static void respond(Response response, Callback callback, byte @Nullable [] body,
         @Nullable Throwable failure) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       response.setStatus(cause instanceof BodyTooLargeException ? 413 : cause != null ? 500 : 200);

@@ -25,22 +25,22 @@ final class RawClient implements AutoCloseable {
   String get() throws IOException {
     socket.getOutputStream().write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     InputStream in = socket.getInputStream();
-    StringBuilder answer = new StringBuilder();
-    while (!complete(answer)) {
+    StringBuilder response = new StringBuilder();
+    while (!isComplete(response)) {
       int octet = in.read();
       if (octet < 0) {
-        throw new IOException("the connection ended after: " + answer);
+        throw new IOException("the connection ended after: " + response);
       }
-      answer.append((char) octet);
+      response.append((char) octet);
     }
-    return answer.toString();
+    return response.toString();
   }
 
-  private static boolean complete(StringBuilder answer) {
-    int end = answer.indexOf("\r\n\r\n");
-    int length = answer.indexOf("Content-Length: ");
-    return end >= 0 && length >= 0 && answer.length() == end + 4 + Integer.parseInt(
-        answer.substring(length + "Content-Length: ".length(), answer.indexOf("\r\n", length)));
+  private static boolean isComplete(StringBuilder response) {
+    int end = response.indexOf("\r\n\r\n");
+    int length = response.indexOf("Content-Length: ");
+    return end >= 0 && length >= 0 && response.length() == end + 4 + Integer.parseInt(
+        response.substring(length + "Content-Length: ".length(), response.indexOf("\r\n", length)));
   }
 
   /** Whether the session is older than the connection. */

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("faults")
 class RotationUnderLoadIT {
 
-  private static final Duration LIFE = Duration.ofSeconds(2);
+  private static final Duration LIFETIME = Duration.ofSeconds(2);
   private static final long LOAD_NANOS = Duration.ofSeconds(7).toNanos();
   private static final int CALLERS = 8;
   /** In each half of the run; a slow machine takes longer to reach it. */
@@ -43,12 +43,12 @@ class RotationUnderLoadIT {
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
   void requestsSucceedAndConnectionsStayWithinLifetime(HttpClient.Version version) throws Exception {
-    DevAuthority authority = DevAuthority.create("spike.ist", LIFE);
+    DevAuthority authority = DevAuthority.create("spike.ist", LIFETIME);
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
-        DevSocket ofServer = api.listen(directory.resolve("s"), Registrations.everyone(TestNet.NEXUS));
-        DevSocket ofClient = api.listen(directory.resolve("c"), Registrations.everyone(TestNet.PILOT));
-        WorkloadSvidSource server = WorkloadSvidSource.open(ofServer.endpoint(), LIFE.multipliedBy(3), _ -> true);
-        WorkloadSvidSource client = WorkloadSvidSource.open(ofClient.endpoint(), LIFE.multipliedBy(3), _ -> true);
+        DevSocket serverSocket = api.listen(directory.resolve("s"), Registrations.everyone(TestNet.NEXUS));
+        DevSocket clientSocket = api.listen(directory.resolve("c"), Registrations.everyone(TestNet.PILOT));
+        WorkloadSvidSource server = WorkloadSvidSource.open(serverSocket.endpoint(), LIFETIME.multipliedBy(3), _ -> true);
+        WorkloadSvidSource client = WorkloadSvidSource.open(clientSocket.endpoint(), LIFETIME.multipliedBy(3), _ -> true);
         MtlsServer listening = MtlsServer.start(TestNet.settings(server), new PeerEcho());
         HttpClient http = TestNet.client(client, version)) {
       Load load = new Load(http, listening.port());
@@ -61,8 +61,8 @@ class RotationUnderLoadIT {
         authority.rotateAuthority();
       });
       assertThat(load.failures).isEmpty();
-      assertThat(load.answered.get()).isGreaterThan(500);
-      assertThat(load.oldestMillis.get()).isLessThan(LIFE.toMillis());
+      assertThat(load.completed.get()).isGreaterThan(500);
+      assertThat(load.oldestMillis.get()).isLessThan(LIFETIME.toMillis());
       assertThat(server.current().generation()).isGreaterThan(before.generation() + 4);
     }
   }
@@ -75,7 +75,7 @@ class RotationUnderLoadIT {
     private final HttpClient http;
     private final int port;
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger answered = new AtomicInteger();
+    private final AtomicInteger completed = new AtomicInteger();
     private final AtomicLong oldestMillis = new AtomicLong();
 
     Load(HttpClient http, int port) {
@@ -100,7 +100,7 @@ class RotationUnderLoadIT {
     }
 
     private void callUntil(long end, int requests) {
-      while (System.nanoTime() < end || (answered.get() < requests && failures.isEmpty())) {
+      while (System.nanoTime() < end || (completed.get() < requests && failures.isEmpty())) {
         try {
           HttpResponse<String> response = http.send(TestNet.request(port, "/").build(),
               HttpResponse.BodyHandlers.ofString());
@@ -109,7 +109,7 @@ class RotationUnderLoadIT {
           }
           long age = response.headers().firstValueAsLong("X-Age").orElse(Long.MAX_VALUE);
           oldestMillis.accumulateAndGet(age, Math::max);
-          answered.incrementAndGet();
+          completed.incrementAndGet();
         } catch (Exception e) {
           failures.add(e + " " + List.of(e.getStackTrace()).subList(0, 3));
         }

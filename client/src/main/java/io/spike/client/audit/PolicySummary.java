@@ -3,7 +3,7 @@ package io.spike.client.audit;
 import java.util.List;
 
 /** Renders a policy as readable text from the value payload of its entry; see docs/verify.md, section "Parts". */
-final class PolicyWords {
+final class PolicySummary {
 
   /** The number of the payload that holds the policy. */
   static final int PART = 2;
@@ -11,7 +11,7 @@ final class PolicyWords {
   private static final int INSIDE = 2;
   private static final List<String> PERMISSIONS = List.of("read", "write", "list", "execute", "super", "put");
 
-  private PolicyWords() {}
+  private PolicySummary() {}
 
   static String of(byte[] value) throws UnprovenException {
     Fields outer = Fields.read(value);
