@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("faults")
 class DamagedRaftFilesIT {
 
-  private static final int TRIES = Integer.getInteger("spike.damage.bits", 3);
+  private static final int VARIANTS = Integer.getInteger("spike.damage.bits", 3);
   private static final long SEED = Long.getLong("spike.damage.seed", 1);
   private static final int REQUESTS = 60;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -97,8 +97,8 @@ class DamagedRaftFilesIT {
     abstract byte[] of(byte[] file, Random random);
 
     /** The number of random variants to test. */
-    int tries() {
-      return this == TRUNCATED || this == EMPTY ? 1 : TRIES;
+    int variants() {
+      return this == TRUNCATED || this == EMPTY ? 1 : VARIANTS;
     }
   }
 
@@ -133,37 +133,37 @@ class DamagedRaftFilesIT {
       RaftPosition applied = cluster.replica(name).applied();
       long last = applied.index();
       cluster.kill(name);
-      Path sound = Optional.ofNullable(cluster.log(name).getParent()).orElseThrow();
-      Contents before = Contents.of(sound.resolve("current"), last);
+      Path intact = Optional.ofNullable(cluster.log(name).getParent()).orElseThrow();
+      Contents before = Contents.of(intact.resolve("current"), last);
       assertThat(before.entries()).doesNotContainValue("none");
-      byte[] members = MetaFiles.read(sound.resolve("current")).orElseThrow();
-      assertThat(LogCheck.damage(sound.resolve("current"))).isEmpty();
+      byte[] members = MetaFiles.read(intact.resolve("current")).orElseThrow();
+      assertThat(LogCheck.damage(intact.resolve("current"))).isEmpty();
 
       int found = 0;
-      List<String> files = files(sound.resolve("current"));
+      List<String> files = files(intact.resolve("current"));
       assertThat(files).hasSizeGreaterThan(4);
       for (String file : files) {
         for (Damage damage : EnumSet.allOf(Damage.class)) {
-          for (int i = 0; i < damage.tries(); i++) {
+          for (int i = 0; i < damage.variants(); i++) {
             long seed = SEED + i;
             Path victim = directory.resolve("victim");
             FileTrees.delete(victim);
-            Path log = copy(sound, victim);
+            Path log = copy(intact, victim);
             byte[] whole = Files.readAllBytes(log.resolve(file));
             byte[] damaged = damage.of(whole, new Random(seed * 31 + file.hashCode()));
             Files.write(log.resolve(file), damaged);
-            String what = file + " " + damage + " by seed " + seed;
+            String description = file + " " + damage + " by seed " + seed;
             Optional<String> outcome = outcome(log, applied);
-            assertThat(log.resolve(file)).as(what).hasBinaryContent(damaged);
+            assertThat(log.resolve(file)).as(description).hasBinaryContent(damaged);
             if (outcome.isPresent()) {
               found++;
-              assertThat(outcome.get()).as(what).contains(log.resolve(file).toString()).doesNotContain("\n");
+              assertThat(outcome.get()).as(description).contains(log.resolve(file).toString()).doesNotContain("\n");
             } else {
               Contents after = Contents.of(log, last);
-              assertThat(MetaFiles.sameMembers(MetaFiles.read(log).orElseThrow(), members)).as(what).isTrue();
-              assertThat(after.entries()).as(what).isEqualTo(before.entries());
+              assertThat(MetaFiles.sameMembers(MetaFiles.read(log).orElseThrow(), members)).as(description).isTrue();
+              assertThat(after.entries()).as(description).isEqualTo(before.entries());
               // A term later than the original is safe.
-              assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote())).as(what)
+              assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote())).as(description)
                   .isTrue();
             }
           }
@@ -209,13 +209,13 @@ class DamagedRaftFilesIT {
     }
   }
 
-  private static void fill(TestCluster cluster, String through, int from) {
+  private static void fill(TestCluster cluster, String node, int from) {
     for (int i = from; i < from + REQUESTS; i++) {
       // Sequential writes produce enough entries and segments.
-      cluster.submit(through, "r" + i, 5_000).join();
+      cluster.submit(node, "r" + i, 5_000).join();
     }
     cluster.awaitEqual(from + REQUESTS);
-    cluster.node(through).confirmRead(TestCluster.soon()).join();
+    cluster.node(node).confirmRead(TestCluster.soon()).join();
   }
 
   private static Path copy(Path group, Path target) throws IOException {

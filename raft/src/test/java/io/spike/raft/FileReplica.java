@@ -33,7 +33,7 @@ public final class FileReplica implements Replica {
   private final Path live;
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final List<String> requests = new ArrayList<>();
-  private final Map<String, Integer> places = new HashMap<>();
+  private final Map<String, Integer> ordinals = new HashMap<>();
   private final Map<String, Integer> arrivals = new HashMap<>();
   private final List<Integer> batchSizes = new ArrayList<>();
   private RaftPosition applied = RaftPosition.NONE;
@@ -92,7 +92,7 @@ public final class FileReplica implements Replica {
   private void open() throws IOException {
     Files.createDirectories(live);
     requests.clear();
-    places.clear();
+    ordinals.clear();
     arrivals.clear();
     applied = RaftPosition.NONE;
     List<Path> files = new ArrayList<>();
@@ -131,11 +131,11 @@ public final class FileReplica implements Replica {
     for (var proposal : parsed.getProposalsList()) {
       String id = proposal.toStringUtf8().split(" ", 2)[0];
       arrivals.merge(id, 1, Integer::sum);
-      int place = places.computeIfAbsent(id, fresh -> {
+      int ordinal = ordinals.computeIfAbsent(id, fresh -> {
         requests.add(fresh);
         return requests.size();
       });
-      outcomes.add(String.valueOf(place).getBytes(StandardCharsets.UTF_8));
+      outcomes.add(String.valueOf(ordinal).getBytes(StandardCharsets.UTF_8));
     }
     return outcomes;
   }
@@ -323,7 +323,7 @@ public final class FileReplica implements Replica {
     return replacements;
   }
 
-  boolean closed() {
+  boolean isClosed() {
     return closed;
   }
 
@@ -333,7 +333,7 @@ public final class FileReplica implements Replica {
     void run() throws IOException;
   }
 
-  public void prepareBy(Preparation work) {
+  public void onPrepare(Preparation work) {
     preparation = work;
   }
 
@@ -368,7 +368,7 @@ public final class FileReplica implements Replica {
   }
 
   /** Makes every later apply throw {@code cause}. */
-  void breakWith(RuntimeException cause) {
+  void failWith(RuntimeException cause) {
     fault = cause;
   }
 

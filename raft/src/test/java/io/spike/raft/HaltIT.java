@@ -24,7 +24,7 @@ class HaltIT {
   void applyFailureHaltsOnlyThatNode(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
-      cluster.replica(name).breakWith(new IllegalStateException("head and entry disagree"));
+      cluster.replica(name).failWith(new IllegalStateException("head and entry disagree"));
       cluster.write(cluster.leader(), "poison");
       Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !cluster.halts().isEmpty());
       assertThat(cluster.halts()).hasSize(1).first().asString().startsWith(name)
@@ -36,7 +36,7 @@ class HaltIT {
   void leaderWithApplyFailureNeverAcknowledges(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.leader();
-      cluster.replica(name).breakWith(new IllegalStateException("no such head"));
+      cluster.replica(name).failWith(new IllegalStateException("no such head"));
       var write = cluster.submit(name, "poison", 30);
       Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !cluster.halts().isEmpty());
       assertThat(write).isNotCompleted();

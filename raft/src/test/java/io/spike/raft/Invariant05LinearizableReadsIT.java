@@ -2,7 +2,7 @@ package io.spike.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.Readers.Way;
+import io.spike.raft.Readers.Mode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,7 @@ class Invariant05LinearizableReadsIT {
 
   private static final int ROUNDS = Integer.getInteger("spike.reads.rounds", 2);
   /** This many rounds reliably expose a stale Ratis read; three almost always do. */
-  private static final int ENOUGH = 10;
+  private static final int ROUNDS_TO_EXPOSE_RATIS = 10;
   private static final int WRITES = 30;
   /** Ratis' reads go stale only if nothing was committed since the previous one. */
   private static final Duration IDLE = Duration.ofMillis(700);
@@ -33,7 +33,7 @@ class Invariant05LinearizableReadsIT {
   /** How the leader loses leadership. */
   enum Loss {
     /** Its links stall. Data sent in the meantime arrives when they are restored. */
-    CUT_OFF,
+    PARTITIONED,
     /** It is partitioned, and its replica is paused as well. */
     PAUSED,
     /**
@@ -41,7 +41,7 @@ class Invariant05LinearizableReadsIT {
      */
     REJECTED,
     /** It transfers leadership. */
-    DEPOSED,
+    TRANSFERRED,
     /** It is killed and restarted immediately, so no connection is refused. */
     RESTARTED,
     /** All its connections are reset, but it remains the leader. */
@@ -58,14 +58,14 @@ class Invariant05LinearizableReadsIT {
       Readers readers = new Readers(cluster);
       try (readers) {
         for (int round = 0; round < ROUNDS; round++) {
-          lose(cluster, readers, loss, round);
+          loseLeadership(cluster, readers, loss, round);
         }
       }
-      for (Way way : Way.values()) {
+      for (Mode way : Mode.values()) {
         System.out.println("a leader " + loss + ", " + ROUNDS + " rounds, " + way + ": " + readers.of(way));
       }
-      assertThat(readers.of(Way.CONFIRMED).stale.sum()).as("stale quorum-confirmed reads").isZero();
-      assertThat(readers.of(Way.AT_LEAST).stale.sum()).as("stale at-least reads").isZero();
+      assertThat(readers.of(Mode.CONFIRMED).stale.sum()).as("stale quorum-confirmed reads").isZero();
+      assertThat(readers.of(Mode.AT_LEAST).stale.sum()).as("stale at-least reads").isZero();
       int elections = cluster.names().stream().mapToInt(name -> cluster.node(name).leaderWatch().elections()).sum();
       if (loss == Loss.REJECTED) {
         assertThat(elections).as("early elections").isGreaterThanOrEqualTo(ROUNDS);
@@ -73,27 +73,27 @@ class Invariant05LinearizableReadsIT {
       if (loss == Loss.RESET) {
         assertThat(elections).as("early elections while the leader is alive").isZero();
       }
-      assertThat(readers.of(Way.CONFIRMED).answered.sum()).isGreaterThan(10L * ROUNDS);
-      assertThat(readers.of(Way.AT_LEAST).answered.sum()).isGreaterThan(10L * ROUNDS);
-      assertThat(readers.of(Way.LOCAL).stale.sum()).as("stale local reads").isPositive();
-      if (loss == Loss.CUT_OFF && ROUNDS >= ENOUGH) {
-        assertThat(readers.of(Way.RATIS).stale.sum()).as("stale Ratis reads").isPositive();
+      assertThat(readers.of(Mode.CONFIRMED).served.sum()).isGreaterThan(10L * ROUNDS);
+      assertThat(readers.of(Mode.AT_LEAST).served.sum()).isGreaterThan(10L * ROUNDS);
+      assertThat(readers.of(Mode.LOCAL).stale.sum()).as("stale local reads").isPositive();
+      if (loss == Loss.PARTITIONED && ROUNDS >= ROUNDS_TO_EXPOSE_RATIS) {
+        assertThat(readers.of(Mode.RATIS).stale.sum()).as("stale Ratis reads").isPositive();
       }
       assertThat(cluster.halts()).isEmpty();
     }
   }
 
-  private static void lose(TestCluster cluster, Readers readers, Loss loss, int round) throws Exception {
+  private static void loseLeadership(TestCluster cluster, Readers readers, Loss loss, int round) throws Exception {
     String old = cluster.leader();
     List<String> others = cluster.names().stream().filter(name -> !name.equals(old)).toList();
     readers.write(old, "before-" + round);
-    readers.awaitAnswer(Way.RATIS);
+    readers.awaitReads(Mode.RATIS);
     LockSupport.parkNanos(IDLE.toNanos());
     CompletableFuture<@Nullable Void> transfer = CompletableFuture.completedFuture(null);
     switch (loss) {
-      case CUT_OFF, PAUSED -> cluster.isolate(old);
+      case PARTITIONED, PAUSED -> cluster.isolate(old);
       case REJECTED -> cluster.reject(old);
-      case DEPOSED -> transfer = cluster.node(old).transferLeadership(others.get(round % 2), Duration.ofSeconds(5))
+      case TRANSFERRED -> transfer = cluster.node(old).transferLeadership(others.get(round % 2), Duration.ofSeconds(5))
           .exceptionally(_ -> null);
       case RESTARTED -> {
         cluster.kill(old);
@@ -115,7 +115,7 @@ class Invariant05LinearizableReadsIT {
     }
     Awaitility.await().atMost(Duration.ofSeconds(30))
         .until(() -> cluster.replica(old).size() == readers.floor().size());
-    readers.awaitAnswer(Way.CONFIRMED);
+    readers.awaitReads(Mode.CONFIRMED);
     assertThat(cluster.read(old)).isEqualTo(readers.floor().size());
   }
 }

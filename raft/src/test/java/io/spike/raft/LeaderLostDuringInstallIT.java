@@ -32,7 +32,7 @@ class LeaderLostDuringInstallIT {
 
   /** The progress of the installation when the leader fails. */
   enum Step {
-    ASKED, HALF_FETCHED, FETCHED, TAKEN_OVER
+    REQUESTED, HALF_FETCHED, FETCHED, INSTALLED
   }
 
   private static RaftSettings tune(RaftSettings settings) {
@@ -46,7 +46,7 @@ class LeaderLostDuringInstallIT {
   void quorumSurvivesLeaderLossAtAnyInstallStep(Step step, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), LeaderLostDuringInstallIT::tune)) {
       cluster.startAll();
-      lead(cluster, "node-1");
+      makeLeader(cluster, "node-1");
       // Ratis does not count the vote of a node without any entry.
       cluster.write("node-1", "first");
       cluster.awaitEqual(1);
@@ -54,7 +54,7 @@ class LeaderLostDuringInstallIT {
       write(cluster, "node-1");
       cluster.node("node-1").files().triggerSnapshot().join();
 
-      if (step == Step.ASKED) {
+      if (step == Step.REQUESTED) {
         cluster.link("node-3", "node-1").cut();
         cluster.link("node-3", "node-2").cut();
       }
@@ -67,12 +67,12 @@ class LeaderLostDuringInstallIT {
       }
       Path group = cluster.log("node-3").resolveSibling("sm");
       switch (step) {
-        case ASKED -> assertThat(has(group.resolveSibling("tmp"), "install.")).isFalse();
-        case HALF_FETCHED -> await(() -> has(group.resolveSibling("tmp"), "install."));
-        case FETCHED -> await(() -> has(group, "snapshot."));
-        case TAKEN_OVER -> await(() -> cluster.replica("node-3").replacements() > 0);
+        case REQUESTED -> assertThat(hasFile(group.resolveSibling("tmp"), "install.")).isFalse();
+        case HALF_FETCHED -> await(() -> hasFile(group.resolveSibling("tmp"), "install."));
+        case FETCHED -> await(() -> hasFile(group, "snapshot."));
+        case INSTALLED -> await(() -> cluster.replica("node-3").replacements() > 0);
       }
-      assertThat(cluster.replica("node-3").replacements() > 0).isEqualTo(step == Step.TAKEN_OVER);
+      assertThat(cluster.replica("node-3").replacements() > 0).isEqualTo(step == Step.INSTALLED);
 
       cluster.kill("node-1");
       // Drop the data that the leader had in flight.
@@ -89,19 +89,19 @@ class LeaderLostDuringInstallIT {
   void nodeAtPurgeBoundaryCatchesUpWithoutSnapshot(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
-      String away = cluster.leader();
-      write(cluster, away);
+      String lagging = cluster.leader();
+      write(cluster, lagging);
       cluster.awaitEqual(WRITES);
-      cluster.kill(away);
+      cluster.kill(lagging);
       // The next leader starts a new log file, and this snapshot purges the earlier ones.
       String leader = cluster.leader();
       cluster.write(leader, "missed");
       for (String name : cluster.running()) {
         cluster.node(name).files().triggerSnapshot().join();
       }
-      cluster.start(away);
+      cluster.start(lagging);
       cluster.awaitEqual(WRITES + 1);
-      assertThat(cluster.replica(away).replacements()).as("needs no snapshot").isZero();
+      assertThat(cluster.replica(lagging).replacements()).as("needs no snapshot").isZero();
     }
   }
 
@@ -109,13 +109,13 @@ class LeaderLostDuringInstallIT {
   void leaderCatchesUpNodeNeededForQuorum(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
-      lead(cluster, "node-1");
+      makeLeader(cluster, "node-1");
       cluster.write("node-1", "first");
       cluster.awaitEqual(1);
       cluster.kill("node-3");
       cluster.write("node-1", "missed");
       // A new term starts a new log file, so the snapshot ends at the first entry that the leader keeps.
-      lead(cluster, "node-2");
+      makeLeader(cluster, "node-2");
       cluster.node("node-2").files().triggerSnapshot().join();
       cluster.kill("node-1");
 
@@ -127,7 +127,7 @@ class LeaderLostDuringInstallIT {
     }
   }
 
-  private static void lead(TestCluster cluster, String name) {
+  private static void makeLeader(TestCluster cluster, String name) {
     String leader = cluster.leader();
     if (!leader.equals(name)) {
       cluster.node(leader).transferLeadership(name, TIMEOUT).join();
@@ -135,10 +135,10 @@ class LeaderLostDuringInstallIT {
     }
   }
 
-  private static void write(TestCluster cluster, String through) {
+  private static void write(TestCluster cluster, String node) {
     List<CompletableFuture<byte[]>> writes = new ArrayList<>();
     for (int i = 0; i < WRITES; i++) {
-      writes.add(cluster.submit(through, "r" + i, 2000));
+      writes.add(cluster.submit(node, "r" + i, 2000));
     }
     writes.forEach(CompletableFuture::join);
   }
@@ -147,7 +147,7 @@ class LeaderLostDuringInstallIT {
     Awaitility.await().atMost(TIMEOUT).pollInterval(5, TimeUnit.MILLISECONDS).until(condition);
   }
 
-  private static boolean has(Path directory, String prefix) {
+  private static boolean hasFile(Path directory, String prefix) {
     if (!Files.isDirectory(directory)) {
       return false;
     }

@@ -44,14 +44,14 @@ class LogGrowthIT {
 
   private static void write(TestCluster cluster, int from, int to) {
     String leader = cluster.leader();
-    Deque<CompletableFuture<byte[]>> underWay = new ArrayDeque<>();
+    Deque<CompletableFuture<byte[]>> inFlight = new ArrayDeque<>();
     for (int i = from; i < to; i++) {
-      if (underWay.size() == IN_FLIGHT) {
-        underWay.remove().join();
+      if (inFlight.size() == IN_FLIGHT) {
+        inFlight.remove().join();
       }
-      underWay.add(cluster.submit(leader, "r" + i, BYTES));
+      inFlight.add(cluster.submit(leader, "r" + i, BYTES));
     }
-    underWay.forEach(CompletableFuture::join);
+    inFlight.forEach(CompletableFuture::join);
   }
 
   /** The snapshot check runs once a second, so the bound holds only shortly after the last write. */
@@ -60,14 +60,14 @@ class LogGrowthIT {
     for (String name : cluster.names()) {
       Path group = directory.resolve(name).resolve("raft").resolve(cluster.settings(name).groupId().toString());
       Awaitility.await("node " + name + " after " + written).atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-        assertThat(bytes(group.resolve("current"))).isLessThan(BOUND);
+        assertThat(totalBytes(group.resolve("current"))).isLessThan(BOUND);
         assertThat(count(group.resolve("sm"))).isLessThanOrEqualTo(2);
         assertThat(count(group.resolve("tmp"))).isZero();
       });
     }
   }
 
-  private static long bytes(Path directory) throws IOException {
+  private static long totalBytes(Path directory) throws IOException {
     while (true) {
       try (Stream<Path> files = Files.list(directory)) {
         long sum = 0;

@@ -37,7 +37,7 @@ class LostDisksIT {
 
   @BeforeEach
   void startAndWrite() throws IOException {
-    cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutCables().startAll();
+    cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutLinks().startAll();
     WRITTEN.forEach(id -> cluster.write(cluster.leader(), id));
     cluster.awaitEqual(WRITTEN.size());
   }
@@ -67,7 +67,7 @@ class LostDisksIT {
   }
 
   /** Restarts the node, as a server does when its node yields to another history. */
-  private Future<RaftNode> restartAfterGivingWay(String name) throws Exception {
+  private Future<RaftNode> restartAfterYielding(String name) throws Exception {
     assertThat(cluster.node(name).gaveWay().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .contains("holds the cluster's data");
     cluster.kill(name);
@@ -94,7 +94,7 @@ class LostDisksIT {
     formSecondGroup();
 
     RaftNode survivor = cluster.startHealing("node-3");
-    List<Future<RaftNode>> waiting = List.of(restartAfterGivingWay("node-1"), restartAfterGivingWay("node-2"));
+    List<Future<RaftNode>> waiting = List.of(restartAfterYielding("node-1"), restartAfterYielding("node-2"));
 
     await("the survivor reports the lost quorum",
         () -> survivor.history().problem().contains("node-1, node-2 lost their data"));
@@ -119,7 +119,7 @@ class LostDisksIT {
 
     cluster.startHealing("node-1");
     RaftNode lagging = cluster.startHealing("node-3");
-    Future<RaftNode> rejoined = restartAfterGivingWay("node-1");
+    Future<RaftNode> rejoined = restartAfterYielding("node-1");
     assertThat(lagging.status().leader()).isNull();
     cluster.startHealing("node-2");
     rejoined.get();
@@ -140,7 +140,7 @@ class LostDisksIT {
     cluster.startHealing("node-1");
     cluster.startHealing("node-2");
     cluster.startHealing("node-3");
-    restartAfterGivingWay("node-1").get();
+    restartAfterYielding("node-1").get();
 
     awaitVoter("node-1.2");
     assertThat(cluster.read("node-1")).isEqualTo(WRITTEN.size());

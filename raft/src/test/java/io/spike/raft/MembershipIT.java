@@ -31,55 +31,55 @@ class MembershipIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static String order(TestCluster cluster, String through, MembershipRequest.Kind kind, String name) {
-    return cluster.node(through).order(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
+  private static String changeMembership(TestCluster cluster, String node, MembershipRequest.Kind kind, String name) {
+    return cluster.node(node).order(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
   }
 
   /**
    * Waits until every member has logged the end of the change. Until then, a majority of the old voters is also needed.
    */
-  private static void await(TestCluster cluster, String... members) {
+  private static void awaitMembers(TestCluster cluster, String... members) {
     Awaitility.await().atMost(TIMEOUT).until(() -> Stream.of(members).map(cluster::node)
         .allMatch(node -> node.members().equals(Set.of(members)) && node.voters().previous().isEmpty()));
   }
 
-  private static void join(TestCluster cluster, String through, String name) throws IOException {
+  private static void join(TestCluster cluster, String node, String name) throws IOException {
     cluster.startHealing(name);
     Awaitility.await().atMost(TIMEOUT)
-        .until(() -> order(cluster, through, MembershipRequest.Kind.ADD, name).isEmpty());
+        .until(() -> changeMembership(cluster, node, MembershipRequest.Kind.ADD, name).isEmpty());
   }
 
   @Test
   void clusterGrowsAndShrinksUnderLoad(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
-      cluster.found("node-1");
+      cluster.setFounders("node-1");
       cluster.startHealing("node-1");
       cluster.write("node-1", "alone");
-      AtomicBoolean enough = new AtomicBoolean();
+      AtomicBoolean stop = new AtomicBoolean();
       CompletableFuture<Integer> load = CompletableFuture.supplyAsync(() -> {
         int written = 1;
-        while (!enough.get()) {
+        while (!stop.get()) {
           assertThat(cluster.write("node-1", "load-" + written)).isEqualTo(++written);
         }
         return written;
       });
-      assertThat(order(cluster, "node-1", MembershipRequest.Kind.ADD, "node-2")).contains("start it first");
+      assertThat(changeMembership(cluster, "node-1", MembershipRequest.Kind.ADD, "node-2")).contains("start it first");
       join(cluster, "node-1", "node-2");
-      await(cluster, "node-1", "node-2");
+      awaitMembers(cluster, "node-1", "node-2");
       join(cluster, "node-2", "node-3");
-      await(cluster, "node-1", "node-2", "node-3");
-      assertThat(order(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is already a member");
+      awaitMembers(cluster, "node-1", "node-2", "node-3");
+      assertThat(changeMembership(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is already a member");
 
       // The leader can be removed too; it transfers leadership first.
       String leader = cluster.leader();
-      String left = leader.equals("node-1") ? "node-3" : leader;
-      assertThat(order(cluster, "node-1", MembershipRequest.Kind.REMOVE, left)).isEmpty();
+      String removed = leader.equals("node-1") ? "node-3" : leader;
+      assertThat(changeMembership(cluster, "node-1", MembershipRequest.Kind.REMOVE, removed)).isEmpty();
       Awaitility.await().atMost(TIMEOUT).until(() -> cluster.halts().stream()
-          .anyMatch(halt -> halt.startsWith(left + ": node " + left + " was removed from the cluster")));
-      enough.set(true);
+          .anyMatch(halt -> halt.startsWith(removed + ": node " + removed + " was removed from the cluster")));
+      stop.set(true);
       int written = load.join();
-      cluster.kill(left);
-      assertThatThrownBy(() -> cluster.startHealing(left)).hasMessageContaining("delete its data directory");
+      cluster.kill(removed);
+      assertThatThrownBy(() -> cluster.startHealing(removed)).hasMessageContaining("delete its data directory");
       cluster.awaitEqual(written);
       assertThat(cluster.halts()).hasSize(1);
     }
@@ -144,9 +144,9 @@ class MembershipIT {
               && cluster.node(other).addressOf(name).equals(here)));
       byte[] old = new Newcomers.Announcement(new PeerName(name, 0), "127.0.0.1:1", false).encode();
       try (DevSvidSource identity = cluster.identify(name);
-          PeerBroadcast questions = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode,
+          PeerBroadcast broadcast = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode,
               null)) {
-        assertThat(questions.ask(PeerRpc.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerBroadcast.Answer::granted);
+        assertThat(broadcast.ask(PeerRpc.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerBroadcast.Answer::granted);
       }
       assertThat(others).allSatisfy(other -> assertThat(cluster.node(other).addressOf(name)).isEqualTo(here));
     }
@@ -180,13 +180,13 @@ class MembershipIT {
   @Test
   void foundingNodeIsReplacedByLaterMembers(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
-      cluster.found("node-1");
+      cluster.setFounders("node-1");
       cluster.startHealing("node-1");
       cluster.write("node-1", "alone");
       join(cluster, "node-1", "node-2");
-      await(cluster, "node-1", "node-2");
+      awaitMembers(cluster, "node-1", "node-2");
       join(cluster, "node-1", "node-3");
-      await(cluster, "node-1", "node-2", "node-3");
+      awaitMembers(cluster, "node-1", "node-2", "node-3");
 
       cluster.node("node-1").fence("its state differs");
       cluster.kill("node-1");
@@ -209,13 +209,13 @@ class MembershipIT {
   @Test
   void singleNodeStopsServingOnlyIfOtherHistoryHasLeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
-      cluster.found("node-1");
+      cluster.setFounders("node-1");
       cluster.startHealing("node-1");
       cluster.write("node-1", "alone");
       join(cluster, "node-1", "node-2");
-      await(cluster, "node-1", "node-2");
+      awaitMembers(cluster, "node-1", "node-2");
       join(cluster, "node-1", "node-3");
-      await(cluster, "node-1", "node-2", "node-3");
+      awaitMembers(cluster, "node-1", "node-2", "node-3");
       cluster.names().forEach(cluster::kill);
       FileTrees.delete(directory.resolve("node-1"));
       RaftNode restored = cluster.startHealing("node-1");
@@ -236,17 +236,17 @@ class MembershipIT {
   /** The others' settings name the single node, but it was down when they started. */
   @Test
   void singleNodeKeepsDataWhenPeersFormSeparateGroup(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutCables()) {
-      cluster.found("node-1");
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutLinks()) {
+      cluster.setFounders("node-1");
       cluster.startHealing("node-1");
       cluster.write("node-1", "kept");
       cluster.kill("node-1");
-      cluster.found();
+      cluster.setFounders();
       cluster.startHealing("node-2");
       cluster.startHealing("node-3");
       assertThat(cluster.write("node-2", "beside")).isEqualTo(1);
 
-      cluster.found("node-1");
+      cluster.setFounders("node-1");
       RaftNode older = cluster.startHealing("node-1");
       Awaitility.await().atMost(TIMEOUT).until(() -> older.history().problem().contains("node-2, node-3"));
       assertThat(cluster.write("node-2", "beside, too")).isEqualTo(2);

@@ -32,7 +32,7 @@ class NoLeaderTest {
   private static final RaftPeerId OTHER = RaftPeerId.valueOf("b");
 
   /** Ignores all events. */
-  private static final class Idle implements ReplicaStateMachine.Events {
+  private static final class NoOpEvents implements ReplicaStateMachine.Events {
     @Override
     public void applied() {}
 
@@ -65,30 +65,30 @@ class NoLeaderTest {
   @Test
   void missingLeaderIsLoggedOncePerOutage(@TempDir Path directory) throws IOException {
     Logger logger = (Logger) LoggerFactory.getLogger(ReplicaStateMachine.class);
-    ListAppender<ILoggingEvent> said = new ListAppender<>();
-    said.start();
-    logger.addAppender(said);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
     try {
       ReplicaStateMachine machine = new ReplicaStateMachine(new FileReplica(directory.resolve("live")),
           new LocalHistory("node-1", new HistoryFile(directory), new HistoryFile.Content(History.empty(), false)),
           new SnapshotDirectory(directory.resolve("sm"), directory.resolve("tmp")),
-          InheritanceTest.settings(directory.resolve("raft")), new Idle());
+          InheritanceTest.settings(directory.resolve("raft")), new NoOpEvents());
       for (int attempt = 0; attempt < 100; attempt++) {
         machine.notifyExtendedNoLeader(RoleInfoProto.getDefaultInstance());
       }
-      assertThat(warnings(said)).hasSize(1).first().asString().startsWith("no leader for an extended period");
+      assertThat(warnings(log)).hasSize(1).first().asString().startsWith("no leader for an extended period");
 
       machine.notifyLeaderChanged(RaftGroupMemberId.valueOf(OTHER, RaftGroupId.randomId()), OTHER);
       machine.notifyExtendedNoLeader(RoleInfoProto.getDefaultInstance());
-      assertThat(warnings(said)).as("after a second outage").hasSize(2);
+      assertThat(warnings(log)).as("after a second outage").hasSize(2);
       machine.close();
     } finally {
-      logger.detachAppender(said);
+      logger.detachAppender(log);
     }
   }
 
-  private static List<String> warnings(ListAppender<ILoggingEvent> said) {
-    return said.list.stream().filter(event -> event.getLevel().toString().equals("WARN"))
+  private static List<String> warnings(ListAppender<ILoggingEvent> log) {
+    return log.list.stream().filter(event -> event.getLevel().toString().equals("WARN"))
         .map(ILoggingEvent::getFormattedMessage).toList();
   }
 }

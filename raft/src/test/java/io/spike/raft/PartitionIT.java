@@ -45,7 +45,7 @@ class PartitionIT {
       cluster.isolate(old);
       CompletableFuture<byte[]> write = cluster.submit(follower, "during", 20);
       Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> cluster.node(follower).givenUp(old) == 1);
-      assertThat(TestCluster.place(write.join())).isEqualTo(2);
+      assertThat(TestCluster.ordinal(write.join())).isEqualTo(2);
       cluster.heal();
       cluster.awaitEqual(2);
     }

@@ -29,7 +29,7 @@ import org.apache.ratis.server.RaftServer;
 final class Readers implements AutoCloseable {
 
   /** The read mode. The first two must never be stale. */
-  enum Way {
+  enum Mode {
     /** After a quorum round, on the leader or by waiting for the leader's position. */
     CONFIRMED,
     /** After the replica has applied the last acknowledged write. */
@@ -45,86 +45,86 @@ final class Readers implements AutoCloseable {
 
   /** The results of the reads in one mode. */
   static final class Count {
-    final LongAdder answered = new LongAdder();
-    final LongAdder refused = new LongAdder();
+    final LongAdder served = new LongAdder();
+    final LongAdder rejected = new LongAdder();
     final LongAdder stale = new LongAdder();
 
     @Override
     public String toString() {
-      return stale + " stale of " + answered + " served, " + refused + " rejected";
+      return stale + " stale of " + served + " served, " + rejected + " rejected";
     }
   }
 
-  private static final long BETWEEN_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
+  private static final long PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
 
   private final TestCluster cluster;
   private final ClientId client = ClientId.randomId();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Future<?>> tasks = new ArrayList<>();
-  private final Map<Way, Count> counts = new EnumMap<>(Way.class);
+  private final Map<Mode, Count> counts = new EnumMap<>(Mode.class);
   private volatile Acknowledged floor = new Acknowledged(0, -1);
   private volatile boolean stop;
 
   Readers(TestCluster cluster) {
     this.cluster = cluster;
-    Arrays.stream(Way.values()).forEach(way -> counts.put(way, new Count()));
+    Arrays.stream(Mode.values()).forEach(mode -> counts.put(mode, new Count()));
     for (String node : cluster.names()) {
-      for (Way way : Way.values()) {
-        tasks.add(threads.submit(() -> readOn(node, way)));
+      for (Mode mode : Mode.values()) {
+        tasks.add(threads.submit(() -> readOn(node, mode)));
       }
     }
   }
 
   /** Writes and records the acknowledgement. Not thread-safe. */
-  void write(String through, String id) {
-    int size = cluster.write(through, id);
+  void write(String node, String id) {
+    int size = cluster.write(node, id);
     // The leader may have changed. Once this node has the write, its applied index is an upper bound for it.
     org.awaitility.Awaitility.await().atMost(java.time.Duration.ofSeconds(30)).pollInterval(1, TimeUnit.MILLISECONDS)
-        .until(() -> cluster.replica(through).size() >= size);
-    floor = new Acknowledged(Math.max(floor.size, size), cluster.node(through).status().applied());
+        .until(() -> cluster.replica(node).size() >= size);
+    floor = new Acknowledged(Math.max(floor.size, size), cluster.node(node).status().applied());
   }
 
   Acknowledged floor() {
     return floor;
   }
 
-  Count of(Way way) {
-    return counts.getOrDefault(way, new Count());
+  Count of(Mode mode) {
+    return counts.getOrDefault(mode, new Count());
   }
 
-  private void readOn(String node, Way way) {
-    Count count = of(way);
+  private void readOn(String node, Mode mode) {
+    Count count = of(mode);
     while (!stop) {
       Acknowledged before = floor;
       try {
-        int seen = read(node, way, before);
-        count.answered.increment();
+        int seen = read(node, mode, before);
+        count.served.increment();
         if (seen < before.size) {
           count.stale.increment();
         }
       } catch (ExecutionException | TimeoutException | java.io.IOException | NoSuchElementException _) {
-        count.refused.increment();
+        count.rejected.increment();
       } catch (InterruptedException _) {
         return;
       }
-      LockSupport.parkNanos(BETWEEN_NANOS);
+      LockSupport.parkNanos(PAUSE_NANOS);
     }
   }
 
-  private int read(String node, Way way, Acknowledged before)
+  private int read(String node, Mode mode, Acknowledged before)
       throws ExecutionException, InterruptedException, TimeoutException, java.io.IOException {
-    Instant soon = Instant.now().plusMillis(300);
-    RaftNode asked = cluster.node(node);
+    Instant deadline = Instant.now().plusMillis(300);
+    RaftNode raftNode = cluster.node(node);
     FileReplica replica = cluster.replica(node);
-    switch (way) {
-      case CONFIRMED -> asked.confirmRead(soon).get();
-      case AT_LEAST -> asked.awaitApplied(before.index, soon).get();
+    switch (mode) {
+      case CONFIRMED -> raftNode.confirmRead(deadline).get();
+      case AT_LEAST -> raftNode.awaitApplied(before.index, deadline).get();
       case LOCAL -> {
       }
       case RATIS -> ratis(node);
     }
     int seen = replica.size();
-    if (cluster.node(node) != asked || cluster.replica(node) != replica) {
+    if (cluster.node(node) != raftNode || cluster.replica(node) != replica) {
       throw new NoSuchElementException("node " + node + " restarted during the read");
     }
     return seen;
@@ -143,10 +143,10 @@ final class Readers implements AutoCloseable {
   }
 
   /** Waits until a read in this mode that began after this call has completed on some node. */
-  void awaitAnswer(Way way) {
-    long before = of(way).answered.sum();
+  void awaitReads(Mode mode) {
+    long before = of(mode).served.sum();
     org.awaitility.Awaitility.await().atMost(java.time.Duration.ofSeconds(30))
-        .until(() -> of(way).answered.sum() > before + 2L * cluster.names().size());
+        .until(() -> of(mode).served.sum() > before + 2L * cluster.names().size());
   }
 
   @Override

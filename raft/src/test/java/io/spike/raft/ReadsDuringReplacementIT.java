@@ -2,7 +2,7 @@ package io.spike.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.raft.Readers.Way;
+import io.spike.raft.Readers.Mode;
 import io.spike.raft.model.Voters;
 import io.spike.raft.peer.PeerName;
 import java.nio.file.Path;
@@ -32,9 +32,9 @@ class ReadsDuringReplacementIT {
   /** When and how the leader loses leadership. */
   enum Loss {
     /** It attempts a transfer from the start of joint consensus. Ratis allows it once the change has ended. */
-    DEPOSED,
+    TRANSFERRED,
     /** It is partitioned as soon as all nodes know the new voters. */
-    CUT_OFF,
+    PARTITIONED,
     /** It is partitioned, and its replica is paused until the partition ends. */
     PAUSED
   }
@@ -48,23 +48,23 @@ class ReadsDuringReplacementIT {
       Readers readers = new Readers(cluster);
       try (readers) {
         for (int round = 0; round < ROUNDS; round++) {
-          joint += lose(cluster, readers, background, loss, round) ? 1 : 0;
+          joint += loseLeadership(cluster, readers, background, loss, round) ? 1 : 0;
         }
       }
-      for (Way way : Way.values()) {
+      for (Mode mode : Mode.values()) {
         System.out.println("a replacement, the leader " + loss + ", " + ROUNDS + " rounds, " + joint
-            + " of them with two sets of voters, " + way + ": " + readers.of(way));
+            + " of them with two sets of voters, " + mode + ": " + readers.of(mode));
       }
-      assertThat(readers.of(Way.CONFIRMED).stale.sum()).as("stale quorum-confirmed reads").isZero();
-      assertThat(readers.of(Way.AT_LEAST).stale.sum()).as("stale at-least reads").isZero();
-      assertThat(readers.of(Way.CONFIRMED).answered.sum()).isGreaterThan(10L * ROUNDS);
-      assertThat(readers.of(Way.LOCAL).stale.sum()).as("stale local reads").isPositive();
+      assertThat(readers.of(Mode.CONFIRMED).stale.sum()).as("stale quorum-confirmed reads").isZero();
+      assertThat(readers.of(Mode.AT_LEAST).stale.sum()).as("stale at-least reads").isZero();
+      assertThat(readers.of(Mode.CONFIRMED).served.sum()).isGreaterThan(10L * ROUNDS);
+      assertThat(readers.of(Mode.LOCAL).stale.sum()).as("stale local reads").isPositive();
       assertThat(cluster.halts()).hasSize(ROUNDS).allMatch(halt -> halt.contains("is fenced"));
     }
   }
 
   /** Returns whether leadership was lost during joint consensus. */
-  private static boolean lose(TestCluster cluster, Readers readers, ExecutorService background, Loss loss, int round)
+  private static boolean loseLeadership(TestCluster cluster, Readers readers, ExecutorService background, Loss loss, int round)
       throws Exception {
     String old = cluster.leader();
     List<String> others = cluster.names().stream().filter(name -> !name.equals(old)).toList();
@@ -78,15 +78,15 @@ class ReadsDuringReplacementIT {
     boolean joint = awaitChange(cluster, old, before, start);
     switch (loss) {
       // On a busy machine it may already have lost leadership.
-      case DEPOSED -> Awaitility.await().atMost(TIMEOUT)
+      case TRANSFERRED -> Awaitility.await().atMost(TIMEOUT)
           .until(() -> !cluster.node(old).status().ready()
               || cluster.node(old).transferLeadership(third, Duration.ofSeconds(5))
                   .handle((_, failure) -> failure == null).join());
-      case CUT_OFF, PAUSED -> {
+      case PARTITIONED, PAUSED -> {
         start.get();
         Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(5))
             .until(() -> others.stream().allMatch(name -> isReplaced(cluster, name, before)));
-        cluster.shun(old);
+        cluster.block(old);
       }
     }
     start.get();
@@ -96,11 +96,11 @@ class ReadsDuringReplacementIT {
       for (int i = 0; i < WRITES; i++) {
         readers.write(successor, round + "-" + i);
       }
-      cluster.shun("");
+      cluster.block("");
     }
     Awaitility.await().atMost(TIMEOUT).until(() -> cluster.names().stream()
         .allMatch(name -> cluster.replica(name).size() == readers.floor().size() && isReplaced(cluster, name, before)));
-    readers.awaitAnswer(Way.CONFIRMED);
+    readers.awaitReads(Mode.CONFIRMED);
     for (String name : cluster.names()) {
       assertThat(cluster.read(name)).isEqualTo(readers.floor().size());
     }
@@ -120,23 +120,23 @@ class ReadsDuringReplacementIT {
         // Propagate a startup failure.
         start.get();
       }
-      assertThat(System.nanoTime()).as(() -> "the replacement of " + before + ", " + told(cluster)).isLessThan(limit);
+      assertThat(System.nanoTime()).as(() -> "the replacement of " + before + ", " + describe(cluster)).isLessThan(limit);
       LockSupport.parkNanos(100_000);
     }
   }
 
-  private static String told(TestCluster cluster) {
+  private static String describe(TestCluster cluster) {
     return cluster.running().stream().map(name -> cluster.node(name).status() + " waits "
         + cluster.node(name).peers(Duration.ofSeconds(1)).join()).toList().toString();
   }
 
-  private static boolean isReplaced(TestCluster cluster, String asked, String before) {
-    Voters voters = cluster.node(asked).voters();
+  private static boolean isReplaced(TestCluster cluster, String observer, String before) {
+    Voters voters = cluster.node(observer).voters();
     return voters.previous().isEmpty() && !voters.current().isEmpty() && !voters.current().contains(before);
   }
 
-  private static String voter(TestCluster cluster, String asked, String name) {
-    return cluster.node(asked).voters().current().stream().filter(id -> PeerName.parse(id).name().equals(name))
+  private static String voter(TestCluster cluster, String observer, String name) {
+    return cluster.node(observer).voters().current().stream().filter(id -> PeerName.parse(id).name().equals(name))
         .findFirst().orElse("");
   }
 }

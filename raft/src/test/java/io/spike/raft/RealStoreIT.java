@@ -37,13 +37,13 @@ class RealStoreIT {
         new TransferCandidates(_ -> 1)), store, identity);
   }
 
-  private static void fill(RaftNode through, int count) {
-    List<CompletableFuture<byte[]>> refusals = new ArrayList<>();
+  private static void fill(RaftNode node, int count) {
+    List<CompletableFuture<byte[]>> rejections = new ArrayList<>();
     byte[] noise = "no proposal ".repeat(200).getBytes(StandardCharsets.UTF_8);
     for (int i = 0; i < count; i++) {
-      refusals.add(through.submit(noise, TestCluster.soon()));
+      rejections.add(node.submit(noise, TestCluster.soon()));
     }
-    assertThat(refusals).allSatisfy(refusal -> assertThat(refusal.join()).isNotNull());
+    assertThat(rejections).allSatisfy(rejection -> assertThat(rejection.join()).isNotNull());
   }
 
   @Test

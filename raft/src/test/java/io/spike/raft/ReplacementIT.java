@@ -27,7 +27,7 @@ class ReplacementIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private static RaftSettings small(RaftSettings settings) {
+  private static RaftSettings withSmallLog(RaftSettings settings) {
     return settings.withSnapshots(256 << 10, 100_000, 0).withSegmentBytes(64 << 10);
   }
 
@@ -38,14 +38,14 @@ class ReplacementIT {
     }
   }
 
-  private static void flip(Path file) throws IOException {
+  private static void flipBit(Path file) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     bytes[bytes.length / 2] ^= 4;
     Files.write(file, bytes);
   }
 
-  private static Path given(Path directory, String name, String what) {
-    return directory.resolve(name).resolve(what);
+  private static Path nodeFile(Path directory, String name, String file) {
+    return directory.resolve(name).resolve(file);
   }
 
   private static Map<Path, String> contents(Path root) throws IOException {
@@ -58,9 +58,9 @@ class ReplacementIT {
     return found;
   }
 
-  private static int generation(TestCluster cluster, String asked, String name) {
+  private static int generation(TestCluster cluster, String observer, String name) {
     return Awaitility.await().atMost(TIMEOUT)
-        .until(() -> cluster.node(asked).peers(Duration.ofSeconds(5)).join().stream()
+        .until(() -> cluster.node(observer).peers(Duration.ofSeconds(5)).join().stream()
             .filter(report -> report.id().equals(name) && report.reachable()).findFirst(), Optional::isPresent)
         .orElseThrow().generation();
   }
@@ -68,13 +68,13 @@ class ReplacementIT {
   @Test
   void nodeWithCorruptLogIsReplacedUnderLoad(@TempDir Path directory)
       throws IOException {
-    try (TestCluster cluster = TestCluster.started(directory, ReplacementIT::small)) {
+    try (TestCluster cluster = TestCluster.started(directory, ReplacementIT::withSmallLog)) {
       String name = cluster.follower();
       for (int i = 0; i < 60; i++) {
         cluster.submit(name, "before-" + i, 3000).join();
       }
       cluster.kill(name);
-      flip(closedSegment(cluster, name));
+      flipBit(closedSegment(cluster, name));
       String leader = cluster.leader();
       CompletableFuture<?> start = CompletableFuture.runAsync(() -> {
         try {
@@ -93,9 +93,9 @@ class ReplacementIT {
       assertThat(cluster.read(name)).isEqualTo(written);
       assertThat(generation(cluster, leader, name)).isEqualTo(1);
       assertThat(cluster.node(name).files().inherited()).isNotZero();
-      assertThat(given(directory, name, "raft.replaced/current")).isDirectory();
-      assertThat(given(directory, name, "store.replaced")).isDirectory();
-      assertThat(given(directory, name, "raft/owner")).content().contains("node " + name + "\ngeneration 1\n");
+      assertThat(nodeFile(directory, name, "raft.replaced/current")).isDirectory();
+      assertThat(nodeFile(directory, name, "store.replaced")).isDirectory();
+      assertThat(nodeFile(directory, name, "raft/owner")).content().contains("node " + name + "\ngeneration 1\n");
 
       // The new generation votes, so it forms a quorum with one other node. A leadership transfer must wait until joint
       // consensus has ended.

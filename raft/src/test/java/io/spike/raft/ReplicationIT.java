@@ -31,8 +31,8 @@ class ReplicationIT {
     try (TestCluster cluster = TestCluster.started(directory)) {
       int written = 0;
       for (int round = 0; round < 5; round++) {
-        for (String through : cluster.names()) {
-          assertThat(cluster.write(through, "r" + written)).isEqualTo(++written);
+        for (String node : cluster.names()) {
+          assertThat(cluster.write(node, "r" + written)).isEqualTo(++written);
           for (String reader : cluster.names()) {
             assertThat(cluster.read(reader)).isEqualTo(written);
           }
@@ -97,8 +97,8 @@ class ReplicationIT {
       }
       writes.forEach(CompletableFuture::join);
       // The submission order is kept, regardless of batching.
-      List<Integer> places = writes.stream().map(CompletableFuture::join).map(TestCluster::place).toList();
-      assertThat(places).isSorted();
+      List<Integer> ordinals = writes.stream().map(CompletableFuture::join).map(TestCluster::ordinal).toList();
+      assertThat(ordinals).isSorted();
       assertThat(cluster.replica(leader).batchSizes().size()).isLessThan(500);
       assertThat(cluster.replica(leader).batchSizes()).allMatch(size -> size <= Batcher.MAX_PROPOSALS);
     }
@@ -109,25 +109,25 @@ class ReplicationIT {
     // Only a leader acknowledges early, so leadership must not change on a busy machine.
     try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String leader = cluster.leader();
-      int place = cluster.write(leader, "before");
+      int ordinal = cluster.write(leader, "before");
       CompletableFuture<Boolean> written = CompletableFuture.completedFuture(true);
       // Occasionally Ratis applies an entry before it knows the request, and the response then waits for the store.
-      for (int tries = 0; tries < 5 && written.isDone(); tries++) {
+      for (int attempt = 0; attempt < 5 && written.isDone(); attempt++) {
         CompletableFuture<Boolean> writing = new CompletableFuture<Boolean>().completeOnTimeout(true, 10,
             TimeUnit.SECONDS);
         // The hook must not catch the previous write, which may still be in progress.
         cluster.read(leader);
         cluster.replica(leader).afterDecision(writing::join);
-        assertThat(cluster.write(leader, "early-" + tries)).isEqualTo(++place);
+        assertThat(cluster.write(leader, "early-" + attempt)).isEqualTo(++ordinal);
         written = writing;
       }
       assertThat(written).isNotDone();
       CompletableFuture<?> read = cluster.node(leader).confirmRead(TestCluster.soon());
       assertThatThrownBy(() -> read.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
-      assertThat(cluster.read(cluster.follower())).as("read on a follower, whose store has committed").isEqualTo(place);
+      assertThat(cluster.read(cluster.follower())).as("read on a follower, whose store has committed").isEqualTo(ordinal);
       written.complete(true);
       read.join();
-      assertThat(cluster.replica(leader).size()).isEqualTo(place);
+      assertThat(cluster.replica(leader).size()).isEqualTo(ordinal);
     }
   }
 

@@ -37,9 +37,9 @@ class RotationIT {
       long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
       AtomicInteger written = new AtomicInteger();
       while (System.nanoTime() < end) {
-        for (String through : cluster.names()) {
-          cluster.write(through, "r" + written.incrementAndGet());
-          assertThat(cluster.read(through)).isGreaterThanOrEqualTo(written.get());
+        for (String node : cluster.names()) {
+          cluster.write(node, "r" + written.incrementAndGet());
+          assertThat(cluster.read(node)).isGreaterThanOrEqualTo(written.get());
         }
       }
       cluster.awaitEqual(written.get());
@@ -55,10 +55,10 @@ class RotationIT {
       try (DevSvidSource peer = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/other"));
           PeerChannel channel = new PeerChannel(settings.me().raftAddress(), Transport.client(peer, _ -> true),
               Grpc.addressedTo(settings.groupId(), name), () -> null)) {
-        assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("this node's latest snapshot at index");
+        assertThatThrownBy(() -> requestNewest(channel)).hasMessageContaining("this node's latest snapshot at index");
         cluster.identityOf(name).replaceBundles(
             Map.of("spike.ist", DevAuthority.create("spike.ist", Duration.ofHours(1)).x509Bundle()));
-        assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("UNAUTHENTICATED");
+        assertThatThrownBy(() -> requestNewest(channel)).hasMessageContaining("UNAUTHENTICATED");
       }
     }
   }
@@ -66,25 +66,25 @@ class RotationIT {
   @Test
   void caRemovalDoesNotLoseQuorum(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
-      for (String through : cluster.names()) {
-        cluster.write(through, "before-" + through);
-        cluster.read(through);
+      for (String node : cluster.names()) {
+        cluster.write(node, "before-" + node);
+        cluster.read(node);
       }
 
       cluster.authority().prepareAuthority();
       cluster.authority().rotateAuthority();
       cluster.authority().retireOldAuthorities();
 
-      for (String through : cluster.names()) {
+      for (String node : cluster.names()) {
         await().atMost(TestCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
-          cluster.write(through, "after-" + through);
-          assertThat(cluster.read(through)).isGreaterThan(cluster.names().size());
+          cluster.write(node, "after-" + node);
+          assertThat(cluster.read(node)).isGreaterThan(cluster.names().size());
         });
       }
     }
   }
 
-  private static void askNewest(PeerChannel channel) {
+  private static void requestNewest(PeerChannel channel) {
     ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.NEWEST, CallOptions.DEFAULT, SnapshotService.askNewest(0));
   }
 
@@ -93,10 +93,10 @@ class RotationIT {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       RaftSettings settings = cluster.settings(name);
-      try (DevSvidSource stranger = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/workload/web"));
+      try (DevSvidSource workload = cluster.authority().svidSource(SpiffeId.parse("spiffe://spike.ist/workload/web"));
           PeerChannel channel = new PeerChannel(settings.me().raftAddress(),
-              Transport.client(stranger, _ -> true), Grpc.addressedTo(settings.groupId(), name), () -> null)) {
-        assertThatThrownBy(() -> askNewest(channel)).hasMessageContaining("UNAVAILABLE");
+              Transport.client(workload, _ -> true), Grpc.addressedTo(settings.groupId(), name), () -> null)) {
+        assertThatThrownBy(() -> requestNewest(channel)).hasMessageContaining("UNAVAILABLE");
       }
     }
   }

@@ -31,7 +31,7 @@ class StartIT {
         .resolve("current");
   }
 
-  private static Path open(Path log) throws IOException {
+  private static Path openSegment(Path log) throws IOException {
     try (Stream<Path> files = Files.list(log)) {
       return files.filter(file -> file.getFileName().toString().startsWith("log_inprogress")).findFirst()
           .orElseThrow();
@@ -45,14 +45,14 @@ class StartIT {
       cluster.write(name, "before");
       cluster.read(name);
       cluster.kill(name);
-      Path file = open(log(cluster, directory, name));
+      Path file = openSegment(log(cluster, directory, name));
       // Ratis removes the preallocated zeros on close; a power failure leaves them.
       byte[] bytes = java.util.Arrays.copyOf(Files.readAllBytes(file), 1 << 16);
-      LogCheck.Scan sound = LogCheck.scan(bytes);
+      LogCheck.Scan intact = LogCheck.scan(bytes);
       // A record of 3000 bytes of which only the first sectors were written.
       byte[] torn = LogCheckTest.record(3000);
-      int there = 1024 - sound.end() % 512;
-      System.arraycopy(torn, 0, bytes, sound.end(), there);
+      int written = 1024 - intact.end() % 512;
+      System.arraycopy(torn, 0, bytes, intact.end(), written);
       Files.write(file, bytes);
       cluster.start(name);
       assertThat(cluster.write(name, "after")).isEqualTo(2);
@@ -73,7 +73,7 @@ class StartIT {
       try (Stream<Path> files = Files.list(log)) {
         closed = files.filter(file -> file.getFileName().toString().matches("log_\\d+-\\d+")).findFirst().orElseThrow();
       }
-      for (Path file : new Path[]{open(log), closed}) {
+      for (Path file : new Path[]{openSegment(log), closed}) {
         byte[] good = Files.readAllBytes(file);
         byte[] bad = good.clone();
         bad[100] ^= 4;
@@ -108,22 +108,22 @@ class StartIT {
       cluster.read(name);
       assertThatThrownBy(() -> NodeDirectory.open(cluster.settings(name))).hasMessageContaining("in use");
       cluster.kill(name);
-      RaftSettings right = cluster.settings(name);
+      RaftSettings original = cluster.settings(name);
       UUID other = UUID.randomUUID();
-      RaftSettings group = RaftSettings.of(other, name, right.members(), right.directory());
+      RaftSettings group = RaftSettings.of(other, name, original.members(), original.directory());
       assertThatThrownBy(() -> NodeDirectory.open(group)).isInstanceOf(IOException.class)
-          .hasMessageContaining(right.groupId().toString()).hasMessageContaining(other.toString());
+          .hasMessageContaining(original.groupId().toString()).hasMessageContaining(other.toString());
       String sibling = cluster.leader();
-      RaftSettings self = RaftSettings.of(right.groupId(), sibling, right.members(), right.directory());
+      RaftSettings self = RaftSettings.of(original.groupId(), sibling, original.members(), original.directory());
       assertThatThrownBy(() -> NodeDirectory.open(self)).hasMessageContaining("node " + name)
           .hasMessageContaining("node " + sibling);
-      try (ServerSocket taken = new ServerSocket(right.me().port(), 1, InetAddress.getLoopbackAddress())) {
+      try (ServerSocket taken = new ServerSocket(original.me().port(), 1, InetAddress.getLoopbackAddress())) {
         assertThatThrownBy(() -> cluster.start(name)).isInstanceOf(IOException.class)
             .hasMessageContaining("127.0.0.1:" + taken.getLocalPort())
             .hasMessageContaining("cannot listen on Raft address");
       }
       // A store that is ahead of a wiped Raft directory means a lost vote.
-      FileTrees.delete(right.directory());
+      FileTrees.delete(original.directory());
       assertThatThrownBy(() -> cluster.start(name)).hasMessageContaining("raft-meta").hasMessageContaining("replaced");
     }
   }

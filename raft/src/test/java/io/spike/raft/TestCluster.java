@@ -35,15 +35,15 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   private final Map<String, Link> links = new TreeMap<>();
   private final Map<String, FileReplica> replicas = new ConcurrentSkipListMap<>();
   private final Map<String, DevSvidSource> identities = new ConcurrentSkipListMap<>();
-  private boolean cables = true;
-  private volatile String shunned = "";
+  private boolean useLinks = true;
+  private volatile String blocked = "";
   private volatile String preferred = "";
   private volatile List<String> founders = List.of();
   private final List<String> halts = new CopyOnWriteArrayList<>();
 
   /** Creates the cluster without starting any node. */
-  public TestCluster(Path root, Duration svidLife, UnaryOperator<RaftSettings> tune) throws IOException {
-    super(svidLife);
+  public TestCluster(Path root, Duration svidLifetime, UnaryOperator<RaftSettings> tune) throws IOException {
+    super(svidLifetime);
     this.root = root;
     this.tune = tune;
     for (int i = 1; i <= 3; i++) {
@@ -59,8 +59,8 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   }
 
   /** Connects the nodes directly, so that a stopped node refuses connections. A {@link Link} would accept them. */
-  public TestCluster withoutCables() {
-    cables = false;
+  public TestCluster withoutLinks() {
+    useLinks = false;
     return this;
   }
 
@@ -116,14 +116,14 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     List<Member> members = new ArrayList<>();
     ports.entrySet().stream()
         .filter(entry -> founders.isEmpty() || founders.contains(entry.getKey()) || entry.getKey().equals(name))
-        .forEach(entry -> add(members, name, entry.getKey(), entry.getValue()));
+        .forEach(entry -> addMember(members, name, entry.getKey(), entry.getValue()));
     return tune.apply(RaftSettings.of(group, name, members, root.resolve(name).resolve("raft"))
         .withElection(Duration.ofMillis(500), Duration.ofMillis(1000)).withFreeSpaceMin(0)
         .withHalt((message, cause) -> halts.add(name + ": " + message + ": " + cause.getMessage())));
   }
 
   /** Limits each node's configured members to these nodes and itself. Without arguments, all nodes are configured. */
-  public void found(String... names) {
+  public void setFounders(String... names) {
     founders = List.of(names);
   }
 
@@ -137,8 +137,8 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return Optional.ofNullable(ports.put(name, port)).orElseThrow();
   }
 
-  private void add(List<Member> members, String name, String other, int port) {
-    members.add(new Member(other, "127.0.0.1:" + (other.equals(name) || !cables ? port : link(name, other).port())));
+  private void addMember(List<Member> members, String name, String other, int port) {
+    members.add(new Member(other, "127.0.0.1:" + (other.equals(name) || !useLinks ? port : link(name, other).port())));
   }
 
   public RaftNode start(String name) throws IOException {
@@ -167,7 +167,7 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   private RaftNode start(String name, DevSvidSource identity, FileReplica replica) throws IOException {
     RaftNode node;
     try {
-      node = RaftNode.start(settings(name), replica, identity, peer -> isHeard(name, peer),
+      node = RaftNode.start(settings(name), replica, identity, peer -> acceptsPeer(name, peer),
           () -> name.getBytes(StandardCharsets.UTF_8),
           new TransferCandidates(peer -> peer.id().equals(preferred) ? 2 : 1));
     } catch (IOException e) {
@@ -184,17 +184,17 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
     return authority().svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus/" + name));
   }
 
-  private boolean isHeard(String name, SpiffeId peer) {
-    String alone = shunned;
-    return isNode(peer) && (alone.isEmpty() || !alone.equals(name) && !peer.toString().endsWith("/" + alone));
+  private boolean acceptsPeer(String name, SpiffeId peer) {
+    String isolated = blocked;
+    return isNode(peer) && (isolated.isEmpty() || !isolated.equals(name) && !peer.toString().endsWith("/" + isolated));
   }
 
   /**
    * Blocks all traffic to and from this node by identity; an empty name unblocks it. Cutting links is not enough once
    * the log has distributed one node's addresses to all.
    */
-  void shun(String name) {
-    shunned = name;
+  void block(String name) {
+    blocked = name;
   }
 
   /** Makes this node the preferred target of leadership transfers. */
@@ -281,22 +281,22 @@ public final class TestCluster extends InProcessCluster<String, RaftNode> {
   }
 
   /** Submits a request and returns its one-based position in the replica's list. */
-  public int write(String through, String id) {
-    return place(submit(through, id, 32).join());
+  public int write(String node, String id) {
+    return ordinal(submit(node, id, 32).join());
   }
 
-  public CompletableFuture<byte[]> submit(String through, String id, int size) {
-    return node(through).submit(FileReplica.request(id, size), soon());
+  public CompletableFuture<byte[]> submit(String node, String id, int size) {
+    return node(node).submit(FileReplica.request(id, size), soon());
   }
 
-  static int place(byte[] outcome) {
+  static int ordinal(byte[] outcome) {
     return Integer.parseInt(new String(outcome, StandardCharsets.UTF_8));
   }
 
   /** A linearizable read: the number of requests. */
-  public int read(String through) {
-    node(through).confirmRead(soon()).join();
-    return replica(through).size();
+  public int read(String node) {
+    node(node).confirmRead(soon()).join();
+    return replica(node).size();
   }
 
   /** Waits until every running replica has {@code size} requests. */

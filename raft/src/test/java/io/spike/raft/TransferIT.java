@@ -102,7 +102,7 @@ class TransferIT {
       assertThat(
           cluster.node(leader)
               .order(new MembershipRequest(MembershipRequest.Kind.LEAD, dead, false), TestCluster.soon()).join())
-          .hasValueSatisfying(why -> assertThat(why).contains(dead + " is unreachable"));
+          .hasValueSatisfying(reason -> assertThat(reason).contains(dead + " is unreachable"));
     }
   }
 

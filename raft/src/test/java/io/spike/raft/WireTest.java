@@ -22,10 +22,10 @@ class WireTest {
 
   @Test
   void requestsAndResponsesRoundTrip() throws UnavailableException {
-    byte[] question = PeerRpc.encode(77, PeerRpc.Kind.PROPOSE, new byte[]{1, 2, 3});
-    assertThat(PeerRpc.id(question)).isEqualTo(77);
-    assertThat(PeerRpc.kind(question)).isEqualTo(PeerRpc.Kind.PROPOSE);
-    assertThat(PeerRpc.content(question)).containsExactly(1, 2, 3);
+    byte[] request = PeerRpc.encode(77, PeerRpc.Kind.PROPOSE, new byte[]{1, 2, 3});
+    assertThat(PeerRpc.id(request)).isEqualTo(77);
+    assertThat(PeerRpc.kind(request)).isEqualTo(PeerRpc.Kind.PROPOSE);
+    assertThat(PeerRpc.content(request)).containsExactly(1, 2, 3);
     assertThat(PeerRpc.result(PeerRpc.answer(77, PeerRpc.Status.OK, new byte[]{9}))).containsExactly(9);
     assertThatThrownBy(() -> PeerRpc.result(
         PeerRpc.refusal(1, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "lost it"))))
@@ -37,18 +37,18 @@ class WireTest {
 
   @Test
   void unknownKindDecodesAsNull() {
-    byte[] question = PeerRpc.encode(1, PeerRpc.Kind.TERM, new byte[0]);
-    question[8] = 99;
-    assertThat(PeerRpc.kind(question)).isNull();
+    byte[] request = PeerRpc.encode(1, PeerRpc.Kind.TERM, new byte[0]);
+    request[8] = 99;
+    assertThat(PeerRpc.kind(request)).isNull();
   }
 
   @Test
   void selfReportRoundTrips() {
-    SelfReport said = SelfReport.decode(new SelfReport(2, 5, Role.CANDIDATE, -1, 123, new byte[]{7}).encode());
-    assertThat(said.term()).isEqualTo(5);
-    assertThat(said.role()).isEqualTo(Role.CANDIDATE);
-    assertThat(said.applied()).isEqualTo(-1);
-    assertThat(said.facts()).containsExactly(7);
+    SelfReport report = SelfReport.decode(new SelfReport(2, 5, Role.CANDIDATE, -1, 123, new byte[]{7}).encode());
+    assertThat(report.term()).isEqualTo(5);
+    assertThat(report.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(report.applied()).isEqualTo(-1);
+    assertThat(report.facts()).containsExactly(7);
     assertThatThrownBy(() -> SelfReport.decode(new byte[5])).isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -25,7 +25,7 @@ class ClockGuardTest {
   private final ClockGuard guard = new ClockGuard("a", () -> Instant.ofEpochSecond(0, own), () -> monotonic,
       () -> new Voters(Set.of("a", "b", "c"), Set.of()));
 
-  private void heard(String peer, long clock) {
+  private void observe(String peer, long clock) {
     guard.heard(peer, clock, monotonic);
   }
 
@@ -33,16 +33,16 @@ class ClockGuardTest {
     return guard.stamp(1, () -> CompletableFuture.completedFuture(null)).join();
   }
 
-  private ClockGuard learnt() {
+  private ClockGuard beginTerm() {
     stamp();
     return guard;
   }
 
   @Test
   void synchronizedClocksUseLeaderTime() {
-    learnt();
-    heard("b", NOW + TOLERANCE / 2);
-    heard("c", NOW - TOLERANCE / 2);
+    beginTerm();
+    observe("b", NOW + TOLERANCE / 2);
+    observe("c", NOW - TOLERANCE / 2);
     assertThat(stamp()).isEqualTo(NOW);
     assertThat(guard.read().limited() || guard.read().behind()).isFalse();
   }
@@ -50,10 +50,10 @@ class ClockGuardTest {
   @Test
   void offsetsAreRelativeToMedianClock() {
     own = NOW + 3 * SECOND;
-    learnt();
-    heard("b", NOW);
-    heard("c", NOW - SECOND);
-    heard("gone", NOW);
+    beginTerm();
+    observe("b", NOW);
+    observe("c", NOW - SECOND);
+    observe("gone", NOW);
     assertThat(guard.offsets()).isEqualTo(
         Map.of("a", Duration.ofSeconds(3), "b", Duration.ZERO, "c", Duration.ofSeconds(-1)));
   }
@@ -61,20 +61,20 @@ class ClockGuardTest {
   @Test
   void fastLeaderIsClampedToPeersPlusTolerance() {
     own = NOW + DAY;
-    learnt();
-    heard("b", NOW);
+    beginTerm();
+    observe("b", NOW);
     assertThat(stamp()).as("with one peer known").isEqualTo(NOW + TOLERANCE);
-    heard("c", NOW + 1);
+    observe("c", NOW + 1);
     assertThat(stamp()).as("with both").isEqualTo(NOW + 1 + TOLERANCE);
     assertThat(guard.read().limited()).isTrue();
   }
 
   @Test
   void singleFastPeerIsIgnoredAndIneligible() {
-    learnt();
-    heard("b", NOW + DAY);
+    beginTerm();
+    observe("b", NOW + DAY);
     assertThat(stamp()).isEqualTo(NOW);
-    heard("c", NOW);
+    observe("c", NOW);
     assertThat(stamp()).isEqualTo(NOW);
     assertThat(guard.isNear("b")).isFalse();
     assertThat(guard.isNear("c")).isTrue();
@@ -84,18 +84,18 @@ class ClockGuardTest {
   @Test
   void slowLeaderUsesOwnTimeAndReportsLag() {
     own = NOW - DAY;
-    learnt();
-    heard("b", NOW);
-    heard("c", NOW);
+    beginTerm();
+    observe("b", NOW);
+    observe("c", NOW);
     assertThat(stamp()).isEqualTo(NOW - DAY);
     assertThat(guard.read().behind()).isTrue();
   }
 
   @Test
   void peerClocksAdvanceByMonotonicTime() {
-    learnt();
-    heard("b", NOW);
-    heard("c", NOW);
+    beginTerm();
+    observe("b", NOW);
+    observe("c", NOW);
     monotonic += 10 * SECOND;
     own = NOW + DAY;
     assertThat(stamp()).isEqualTo(NOW + 10 * SECOND + TOLERANCE);
@@ -104,7 +104,7 @@ class ClockGuardTest {
   @Test
   void sampleUsesRoundTripMidpointUnlessTooSlow() {
     own = NOW + DAY;
-    learnt();
+    beginTerm();
     guard.heard("b", NOW, monotonic - ClockGuard.LONGEST_ROUND.toNanos() - 1);
     assertThat(stamp()).as("no usable sample").isEqualTo(NOW + DAY);
     guard.heard("b", NOW, monotonic - SECOND / 10);
@@ -113,29 +113,29 @@ class ClockGuardTest {
 
   @Test
   void peersArePolledOncePerTerm() {
-    AtomicInteger asked = new AtomicInteger();
+    AtomicInteger polls = new AtomicInteger();
     own = NOW + DAY;
     for (long term : new long[]{1, 1, 2, 2, 2}) {
-      CompletableFuture<@Nullable Void> answers = new CompletableFuture<>();
+      CompletableFuture<@Nullable Void> responses = new CompletableFuture<>();
       CompletableFuture<Long> stamp = guard.stamp(term, () -> {
-        asked.incrementAndGet();
-        return answers;
+        polls.incrementAndGet();
+        return responses;
       });
       if (!stamp.isDone()) {
-        heard("b", NOW);
-        answers.complete(null);
+        observe("b", NOW);
+        responses.complete(null);
       }
       assertThat(stamp.join()).isEqualTo(NOW + TOLERANCE);
     }
-    assertThat(asked).hasValue(2);
+    assertThat(polls).hasValue(2);
   }
 
   @Test
   void nonVotersAreIgnored() {
-    learnt();
+    beginTerm();
     own = NOW + DAY;
-    heard("x", NOW);
-    heard("y", NOW);
+    observe("x", NOW);
+    observe("y", NOW);
     assertThat(stamp()).isEqualTo(NOW + DAY);
     assertThat(guard.knowsMajority()).isFalse();
   }

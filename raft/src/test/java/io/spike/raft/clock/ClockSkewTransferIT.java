@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("faults")
 class ClockSkewTransferIT {
 
-  private static final String ODD = "node-2";
+  private static final String SKEWED = "node-2";
   private static final Duration SLACK = Duration.ofSeconds(5);
 
   private static final long OWN = ClockGuard.nanos(Instant.EPOCH.plus(Duration.ofDays(2)));
@@ -58,26 +58,26 @@ class ClockSkewTransferIT {
   }
 
   /** Tries to make the skewed node the leader. Another election may interfere. */
-  private static boolean leads(TestCluster cluster) {
+  private static boolean tryMakeSkewedLeader(TestCluster cluster) {
     String leader = cluster.leader();
-    if (!leader.equals(ODD)) {
+    if (!leader.equals(SKEWED)) {
       cluster.write(leader, "before");
-      cluster.node(leader).transferLeadership(ODD, Duration.ofSeconds(5)).exceptionally(_ -> null).join();
+      cluster.node(leader).transferLeadership(SKEWED, Duration.ofSeconds(5)).exceptionally(_ -> null).join();
     }
-    return cluster.node(ODD).status().ready();
+    return cluster.node(SKEWED).status().ready();
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, -1})
   void skewedLeaderKeepsTimeAndTransfersLeadership(long days, @TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
-        settings -> settings.self().equals(ODD) ? shifted(settings, Duration.ofDays(days)) : settings)) {
-      Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> leads(cluster));
+        settings -> settings.self().equals(SKEWED) ? shifted(settings, Duration.ofDays(days)) : settings)) {
+      Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> tryMakeSkewedLeader(cluster));
       for (int i = 0; i < 50; i++) {
-        cluster.write(ODD, "under-" + i);
+        cluster.write(SKEWED, "under-" + i);
       }
-      assertThat(newest(cluster, ODD)).isBefore(Instant.now().plus(SLACK));
-      Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !cluster.leader().equals(ODD));
+      assertThat(newest(cluster, SKEWED)).isBefore(Instant.now().plus(SLACK));
+      Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> !cluster.leader().equals(SKEWED));
       // If the new leader samples the skewed clock first, it follows that clock until it has sampled the third.
       AtomicInteger writes = new AtomicInteger();
       Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
@@ -92,15 +92,15 @@ class ClockSkewTransferIT {
 
   @Test
   void transfersOncePerTermWhenCandidateBecomesEligible() {
-    AtomicBoolean fit = new AtomicBoolean();
-    ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> fit.get() ? 1 : 0), "a");
+    AtomicBoolean eligible = new AtomicBoolean();
+    ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> eligible.get() ? 1 : 0), "a");
     List<String> candidates = new ArrayList<>();
     for (long term : new long[]{1, 1, 1, 2, 2}) {
       guard.look(term, () -> CompletableFuture.completedFuture(PEERS), candidate -> {
         candidates.add(term + candidate);
         return CompletableFuture.completedFuture(null);
       });
-      fit.set(true);
+      eligible.set(true);
     }
     assertThat(candidates).as("the candidate with the highest applied index").containsExactly("1c", "2c");
   }
@@ -109,7 +109,7 @@ class ClockSkewTransferIT {
   void failedTransferIsRetriedInSameTerm() {
     AtomicInteger attempts = new AtomicInteger();
     ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> 1), "a");
-    for (int look = 0; look <= 3 * ClockSkewTransfer.REST; look++) {
+    for (int check = 0; check <= 3 * ClockSkewTransfer.REST; check++) {
       guard.look(1, () -> CompletableFuture.completedFuture(PEERS), _ -> attempts.incrementAndGet() == 1
           ? CompletableFuture.failedFuture(new IllegalStateException("the members are being changed"))
           : CompletableFuture.completedFuture(null));

@@ -23,30 +23,30 @@ class ChangeRulesTest {
     return PeerName.parse(id);
   }
 
-  private static PeerReport well(String id, long applied) {
+  private static PeerReport healthy(String id, long applied) {
     PeerName peer = peer(id);
     return new PeerReport(peer.name(), true, peer.generation(), Role.FOLLOWER, TERM, applied, 0, 1, new byte[0], "");
   }
 
-  private static PeerReport silent(String name) {
+  private static PeerReport unreachable(String name) {
     return PeerReport.silent(name, "");
   }
 
   /** A view in which node a is the leader. */
   private static View view(Set<String> voters, PeerReport... reports) {
     Set<PeerName> all = voters.stream().map(PeerName::parse).collect(Collectors.toSet());
-    List<PeerReport> said = new ArrayList<>(List.of(reports));
-    said.add(well("a", NEEDED));
+    List<PeerReport> allReports = new ArrayList<>(List.of(reports));
+    allReports.add(healthy("a", NEEDED));
     return new View(peer("a"), all.stream().map(PeerName::name).collect(Collectors.toSet()), all, false, TERM,
         NEEDED,
-        said);
+        allReports);
   }
 
   private static View with(View view, UnaryOperator<View> change) {
     return change.apply(view);
   }
 
-  private static final View THREE = view(Set.of("a", "b", "c"), well("b", NEEDED), silent("c"));
+  private static final View THREE = view(Set.of("a", "b", "c"), healthy("b", NEEDED), unreachable("c"));
 
   @Test
   void unreachableMemberIsReplaceableWithHealthyQuorum() {
@@ -56,7 +56,7 @@ class ChangeRulesTest {
 
   @Test
   void olderGenerationIsRejectedAndNewerAccepted() {
-    View replaced = view(Set.of("a", "b", "c.3"), well("b", NEEDED), silent("c"));
+    View replaced = view(Set.of("a", "b", "c.3"), healthy("b", NEEDED), unreachable("c"));
     assertThat(ChangeRules.mayGiveUp(peer("c.2"), replaced)).get().asString().contains("generation 3");
     assertThat(ChangeRules.mayGiveUp(peer("c"), replaced)).isPresent();
     assertThat(ChangeRules.mayGiveUp(peer("c.3"), replaced)).isEmpty();
@@ -71,7 +71,7 @@ class ChangeRulesTest {
     assertThat(ChangeRules.mayGiveUp(peer("d"), THREE)).get().asString().contains("node 'd' is not a member");
     assertThat(ChangeRules.mayGiveUp(peer("a"), THREE)).get().asString()
         .contains("the current leader has the same node ID");
-    View running = view(Set.of("a", "b", "c"), well("b", NEEDED), well("c", NEEDED));
+    View running = view(Set.of("a", "b", "c"), healthy("b", NEEDED), healthy("c", NEEDED));
     assertThat(ChangeRules.mayGiveUp(peer("c"), running)).get().asString().contains("running");
   }
 
@@ -87,41 +87,41 @@ class ChangeRulesTest {
   void replacementRequiresHealthyMajorityOfOthers() {
     Set<String> voters = Set.of("a", "b", "c");
     PeerReport otherTerm = new PeerReport("b", true, 0, Role.FOLLOWER, TERM - 1, NEEDED, 0, 1, new byte[0], "");
-    PeerReport otherGeneration = well("b.1", NEEDED);
-    PeerReport behind = well("b", NEEDED - 1);
-    for (PeerReport unwell : List.of(silent("b"), otherTerm, otherGeneration, behind)) {
-      assertThat(ChangeRules.mayGiveUp(peer("c"), view(voters, unwell, silent("c")))).as(unwell.toString()).get()
+    PeerReport otherGeneration = healthy("b.1", NEEDED);
+    PeerReport behind = healthy("b", NEEDED - 1);
+    for (PeerReport unhealthy : List.of(unreachable("b"), otherTerm, otherGeneration, behind)) {
+      assertThat(ChangeRules.mayGiveUp(peer("c"), view(voters, unhealthy, unreachable("c")))).as(unhealthy.toString()).get()
           .asString().contains("do not form a healthy quorum; unreachable or lagging: b");
     }
     // A group of two tolerates no failure; a group of five tolerates two.
-    assertThat(ChangeRules.mayGiveUp(peer("b"), view(Set.of("a", "b"), silent("b")))).isPresent();
-    PeerReport[] five = Stream.of(well("b", NEEDED), well("c", NEEDED), silent("d"), silent("e"))
+    assertThat(ChangeRules.mayGiveUp(peer("b"), view(Set.of("a", "b"), unreachable("b")))).isPresent();
+    PeerReport[] five = Stream.of(healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"), unreachable("e"))
         .toArray(PeerReport[]::new);
     assertThat(ChangeRules.mayGiveUp(peer("e"), view(Set.of("a", "b", "c", "d", "e"), five))).isEmpty();
-    five[0] = silent("b");
+    five[0] = unreachable("b");
     assertThat(ChangeRules.mayGiveUp(peer("e"), view(Set.of("a", "b", "c", "d", "e"), five))).isPresent();
   }
 
   @Test
   void onlyReachableSuccessorMayJoin() {
     Set<String> voters = Set.of("a", "b", "c");
-    PeerReport slow = well("b", NEEDED - 500);
-    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, slow, well("c.1", -1)))).isEmpty();
-    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, slow, silent("c")))).isPresent();
-    assertThat(ChangeRules.mayJoin(peer("c.2"), view(voters, slow, well("c.1", -1)))).isPresent();
-    assertThat(ChangeRules.mayJoin(peer("c"), view(voters, slow, well("c", -1)))).isPresent();
-    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, silent("b"), well("c.1", -1)))).isPresent();
+    PeerReport slow = healthy("b", NEEDED - 500);
+    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, slow, healthy("c.1", -1)))).isEmpty();
+    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, slow, unreachable("c")))).isPresent();
+    assertThat(ChangeRules.mayJoin(peer("c.2"), view(voters, slow, healthy("c.1", -1)))).isPresent();
+    assertThat(ChangeRules.mayJoin(peer("c"), view(voters, slow, healthy("c", -1)))).isPresent();
+    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, unreachable("b"), healthy("c.1", -1)))).isPresent();
   }
 
   @Test
   void addRequiresQuorumOfEnlargedGroup() {
     assertThat(ChangeRules.mayAdd(peer("d.7"), THREE)).as("three of four are healthy").isEmpty();
     assertThat(ChangeRules.mayAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
-    View lost = view(Set.of("a", "b", "c", "d", "e"), well("b", NEEDED), well("c", NEEDED), silent("d"), silent("e"));
+    View lost = view(Set.of("a", "b", "c", "d", "e"), healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"), unreachable("e"));
     assertThat(ChangeRules.mayAdd(peer("f.7"), lost)).as("four of six").isEmpty();
-    View two = view(Set.of("a", "b"), silent("b"));
+    View two = view(Set.of("a", "b"), unreachable("b"));
     assertThat(ChangeRules.mayAdd(peer("c.7"), two)).as("two of three").isEmpty();
-    View even = view(Set.of("a", "b", "c"), silent("b"), silent("c"));
+    View even = view(Set.of("a", "b", "c"), unreachable("b"), unreachable("c"));
     assertThat(ChangeRules.mayAdd(peer("d.7"), even)).get().asString().contains("b, c are unreachable");
   }
 

@@ -19,12 +19,12 @@ class DeadLeaderTest {
 
   private static final long TERM = 7;
 
-  private static Finding finding(String who, long term, boolean gone, boolean fit, long index) {
-    return new Finding(PeerName.parse(who), term, gone, fit, TermIndex.valueOf(TERM, index));
+  private static Finding finding(String node, long term, boolean gone, boolean eligible, long index) {
+    return new Finding(PeerName.parse(node), term, gone, eligible, TermIndex.valueOf(TERM, index));
   }
 
-  private static Finding gone(String who) {
-    return finding(who, TERM, true, true, 10);
+  private static Finding gone(String node) {
+    return finding(node, TERM, true, true, 10);
   }
 
   @Test
@@ -67,8 +67,8 @@ class DeadLeaderTest {
     Random random = new Random(41);
     for (int round = 0; round < 10_000; round++) {
       List<Finding> all = new ArrayList<>();
-      for (String who : List.of("nexus-1", "nexus-2", "nexus-2.1", "nexus-3")) {
-        all.add(new Finding(PeerName.parse(who), TERM, true, random.nextBoolean(),
+      for (String node : List.of("nexus-1", "nexus-2", "nexus-2.1", "nexus-3")) {
+        all.add(new Finding(PeerName.parse(node), TERM, true, random.nextBoolean(),
             TermIndex.valueOf(random.nextInt(2), random.nextInt(3))));
       }
       assertThat(all.stream().map(mine -> DeadLeader.before(mine, all))).as("%s", all)

@@ -27,11 +27,11 @@ class LeaderWatchIT {
   private static final Duration AWAIT_LIMIT = Duration.ofSeconds(30);
   private static final int ROUNDS = 4;
 
-  private static TestCluster patient(Path directory) throws IOException {
-    return patient(directory, TIMEOUT);
+  private static TestCluster startWithLongTimeout(Path directory) throws IOException {
+    return startWithLongTimeout(directory, TIMEOUT);
   }
 
-  private static TestCluster patient(Path directory, Duration timeout) throws IOException {
+  private static TestCluster startWithLongTimeout(Path directory, Duration timeout) throws IOException {
     TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withElection(timeout, timeout.multipliedBy(2)));
     // A leader is ready once a majority follows it, but a node watches only a leader that it has heard from.
@@ -60,7 +60,7 @@ class LeaderWatchIT {
   /** Both followers detect the crash, and one election is enough. */
   @Test
   void crashedLeaderIsReplacedBeforeElectionTimeout(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = patient(directory)) {
+    try (TestCluster cluster = startWithLongTimeout(directory)) {
       for (int round = 0; round < ROUNDS; round++) {
         String leader = cluster.leader();
         cluster.write(leader, "before-" + round);
@@ -81,7 +81,7 @@ class LeaderWatchIT {
 
   @Test
   void connectionResetsDoNotDeposeLiveLeader(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = patient(directory)) {
+    try (TestCluster cluster = startWithLongTimeout(directory)) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
       for (int round = 0; round < ROUNDS; round++) {
@@ -104,7 +104,7 @@ class LeaderWatchIT {
 
   @Test
   void singleRefusedFollowerDoesNotDeposeLeader(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = patient(directory)) {
+    try (TestCluster cluster = startWithLongTimeout(directory)) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
       String follower = followers(cluster, leader).getFirst();
@@ -118,7 +118,7 @@ class LeaderWatchIT {
 
   @Test
   void immediateLeaderRestartEndsTermWithoutDataLoss(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = patient(directory)) {
+    try (TestCluster cluster = startWithLongTimeout(directory)) {
       String leader = cluster.leader();
       cluster.write(leader, "before");
       long term = cluster.node(leader).status().term();
@@ -134,7 +134,7 @@ class LeaderWatchIT {
 
   @Test
   void silentLeaderIsLeftToElectionTimeout(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = patient(directory, TIMEOUT.multipliedBy(2))) {
+    try (TestCluster cluster = startWithLongTimeout(directory, TIMEOUT.multipliedBy(2))) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
       cluster.isolate(leader);

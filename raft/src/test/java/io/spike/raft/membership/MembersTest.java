@@ -30,11 +30,11 @@ class MembersTest {
   void clientsFollowRaftConfiguration() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Members members = new Members("one", List.of(ONE, TWO), member -> client(member, timer))) {
-      List<String> greeted = new ArrayList<>();
-      members.greet(client -> greeted.add(client.peer()));
+      List<String> connected = new ArrayList<>();
+      members.greet(client -> connected.add(client.peer()));
 
       members.configured(List.of(ONE, new Member("two", "10.0.0.1:2"), THREE));
-      assertThat(greeted).containsExactly("two", "three");
+      assertThat(connected).containsExactly("two", "three");
       assertThat(members.clients()).containsOnlyKeys("two", "three");
       assertThat(members.inOrder()).as("a configured address takes precedence").containsExactly(ONE, TWO, THREE);
 

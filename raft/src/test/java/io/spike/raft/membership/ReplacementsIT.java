@@ -35,18 +35,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class ReplacementsIT {
 
-  private static final byte[] PLEA = new AdmissionRequest(new PeerName("c", 0), "its log is corrupt").encode();
+  private static final byte[] REQUEST = new AdmissionRequest(new PeerName("c", 0), "its log is corrupt").encode();
 
   /** A leader under constant load, whose follower always lags slightly. */
-  private static final class Busy implements LeaderView {
+  private static final class BusyLeader implements LeaderView {
     private final Replacements replacements;
     private long term = 7;
     private long end = 5000;
     private long applied = 4000;
     private String running = "";
-    private long lastAnswer = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
+    private long lastResponse = System.nanoTime() - TimeUnit.HOURS.toNanos(1);
 
-    Busy() {
+    BusyLeader() {
       Map<String, Member> members = Map.of("a", new Member("a", "127.0.0.1:1"), "b", new Member("b", "127.0.0.1:2"),
           "c", new Member("c", "127.0.0.1:3"));
       replacements = new Replacements(new Changes(members, new PeerName("a", 0), this,
@@ -64,19 +64,19 @@ class ReplacementsIT {
     }
 
     /** Appends this many entries, and applies as many on the follower. */
-    void go(long entries) {
+    void advance(long entries) {
       end += entries;
       applied += entries;
     }
 
     /** Records a Raft response from the requesting node. */
-    void heard() {
-      lastAnswer = System.nanoTime();
+    void recordResponse() {
+      lastResponse = System.nanoTime();
     }
 
-    boolean granted() {
+    boolean isApproved() {
       try {
-        return ByteBuffer.wrap(replacements.giveUp(PLEA).join()).getInt() == 1;
+        return ByteBuffer.wrap(replacements.giveUp(REQUEST).join()).getInt() == 1;
       } catch (CompletionException e) {
         assertThat(e).hasCauseInstanceOf(UnavailableException.class);
         return false;
@@ -106,7 +106,7 @@ class ReplacementsIT {
     @Override
     public OptionalLong silence(PeerName peer) {
       assertThat(peer).isEqualTo(new PeerName("c", 0));
-      return OptionalLong.of(System.nanoTime() - lastAnswer);
+      return OptionalLong.of(System.nanoTime() - lastResponse);
     }
 
     @Override
@@ -115,37 +115,37 @@ class ReplacementsIT {
     }
 
     @Override
-    public CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address) {
+    public CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName joins, String address) {
       throw new AssertionError("unexpected membership change");
     }
   }
 
   @Test
   void slightlyLaggingFollowerDoesNotBlockReplacement() {
-    Busy group = new Busy();
-    assertThat(group.granted()).isFalse();
-    group.go(500);
-    assertThat(group.granted()).isFalse();
+    BusyLeader group = new BusyLeader();
+    assertThat(group.isApproved()).isFalse();
+    group.advance(500);
+    assertThat(group.isApproved()).isFalse();
     // The follower now has the whole log as of the first request, although it has never been fully caught up.
-    group.go(500);
-    assertThat(group.granted()).isTrue();
+    group.advance(500);
+    assertThat(group.isApproved()).isTrue();
   }
 
   @Test
   void requiredIndexResetsIfRequesterMayHaveNewerEntries() {
-    Busy group = new Busy();
-    assertThat(group.granted()).isFalse();
-    group.go(1000);
-    group.heard();
-    assertThat(group.granted()).as("the requester responded to Raft in the meantime").isFalse();
-    group.go(1000);
+    BusyLeader group = new BusyLeader();
+    assertThat(group.isApproved()).isFalse();
+    group.advance(1000);
+    group.recordResponse();
+    assertThat(group.isApproved()).as("the requester responded to Raft in the meantime").isFalse();
+    group.advance(1000);
     group.term++;
-    assertThat(group.granted()).as("first request in a new term").isFalse();
-    group.go(1000);
+    assertThat(group.isApproved()).as("first request in a new term").isFalse();
+    group.advance(1000);
     group.running = "c";
-    assertThat(group.granted()).as("the requester is still running").isFalse();
+    assertThat(group.isApproved()).as("the requester is still running").isFalse();
     group.running = "";
-    assertThat(group.granted()).isTrue();
+    assertThat(group.isApproved()).isTrue();
   }
 
   @Test
@@ -173,7 +173,7 @@ class ReplacementsIT {
 
   @Test
   void malformedRequestIsRejected() {
-    assertThatThrownBy(() -> new Busy().replacements.giveUp(new byte[2]).join())
+    assertThatThrownBy(() -> new BusyLeader().replacements.giveUp(new byte[2]).join())
         .hasMessageContaining("malformed admission request");
   }
 }

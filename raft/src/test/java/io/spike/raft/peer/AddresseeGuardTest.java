@@ -18,7 +18,7 @@ class AddresseeGuardTest {
   private static final PeerName SELF = PeerName.parse("nexus-3.1");
 
   /** Records the statuses with which it is closed. */
-  private static final class Call extends ServerCall<Object, Object> {
+  private static final class RecordingCall extends ServerCall<Object, Object> {
     private final List<Status> closed = new ArrayList<>();
 
     @Override
@@ -52,23 +52,23 @@ class AddresseeGuardTest {
     }
   }
 
-  private static List<Object> heard(Call call, Object... messages) {
-    return heard(false, call, messages);
+  private static List<Object> deliver(RecordingCall call, Object... messages) {
+    return deliver(false, call, messages);
   }
 
-  private static List<Object> heard(boolean alone, Call call, Object... messages) {
-    List<Object> heard = new ArrayList<>();
-    ServerCall.Listener<Object> listener = new AddresseeGuard(SELF, () -> alone).interceptCall(call, new Metadata(),
+  private static List<Object> deliver(boolean singleNode, RecordingCall call, Object... messages) {
+    List<Object> delivered = new ArrayList<>();
+    ServerCall.Listener<Object> listener = new AddresseeGuard(SELF, () -> singleNode).interceptCall(call, new Metadata(),
         (_, _) -> new ServerCall.Listener<>() {
           @Override
           public void onMessage(Object message) {
-            heard.add(message);
+            delivered.add(message);
           }
         });
     for (Object message : messages) {
       listener.onMessage(message);
     }
-    return heard;
+    return delivered;
   }
 
   private static RaftRpcRequestProto to(String id) {
@@ -77,17 +77,17 @@ class AddresseeGuardTest {
 
   @Test
   void ownGenerationAndNonRatisMessagesPass() {
-    Call call = new Call();
+    RecordingCall call = new RecordingCall();
     Object append = AppendEntriesRequestProto.newBuilder().setServerRequest(to("nexus-3.1")).build();
-    assertThat(heard(call, append, "a peer request")).containsExactly(append, "a peer request");
+    assertThat(deliver(call, append, "a peer request")).containsExactly(append, "a peer request");
     assertThat(call.closed).isEmpty();
   }
 
   @Test
   void singleNodeClusterRejectsRatisMessages() {
-    Call call = new Call();
+    RecordingCall call = new RecordingCall();
     Object vote = RequestVoteRequestProto.newBuilder().setServerRequest(to("nexus-3.1")).build();
-    assertThat(heard(true, call, "a peer request", vote)).containsExactly("a peer request");
+    assertThat(deliver(true, call, "a peer request", vote)).containsExactly("a peer request");
     assertThat(call.closed).singleElement()
         .satisfies(status -> assertThat(status.getDescription()).contains("started as a separate single-node cluster"));
   }
@@ -96,8 +96,8 @@ class AddresseeGuardTest {
   void messageForAnotherGenerationClosesCall() {
     for (Object foreign : List.of(AppendEntriesRequestProto.newBuilder().setServerRequest(to("nexus-3")).build(),
         RequestVoteRequestProto.newBuilder().setServerRequest(to("nexus-3.2")).build())) {
-      Call call = new Call();
-      assertThat(heard(call, foreign, foreign)).isEmpty();
+      RecordingCall call = new RecordingCall();
+      assertThat(deliver(call, foreign, foreign)).isEmpty();
       assertThat(call.closed).singleElement().satisfies(status -> {
         assertThat(status.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
         assertThat(status.getDescription()).contains("this is node nexus-3.1");

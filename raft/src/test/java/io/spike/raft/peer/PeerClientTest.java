@@ -25,8 +25,8 @@ class PeerClientTest {
             Grpc.addressedTo(UUID.randomUUID(), "node-2"), () -> null);
         var client = new PeerClient("node-2", channel, Duration.ofHours(1), timer)) {
       for (int i = 0; i < 50; i++) {
-        var answer = client.ask(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
-        assertThatThrownBy(() -> answer.get(20, TimeUnit.SECONDS)).cause()
+        var response = client.ask(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
+        assertThatThrownBy(() -> response.get(20, TimeUnit.SECONDS)).cause()
             .isInstanceOfSatisfying(UnavailableException.class, failure -> {
               assertThat(failure.reason()).isEqualTo(Reason.NO_LEADER);
               assertThat(failure.outcomeUnknown()).isFalse();

@@ -22,19 +22,19 @@ class StuckFollowerTest {
 
   @Test
   void healthyCheckResetsCount() {
-    for (RoleInfoProto fine : new RoleInfoProto[]{follower(0, 60_000), follower(3, 200),
+    for (RoleInfoProto healthy : new RoleInfoProto[]{follower(0, 60_000), follower(3, 200),
         RoleInfoProto.newBuilder().setLeaderInfo(LeaderInfoProto.getDefaultInstance()).build()}) {
       for (int i = 1; i < StuckFollower.LOOKS; i++) {
         assertThat(stuck.look(follower(1, 60_000))).isFalse();
       }
-      assertThat(stuck.look(fine)).isFalse();
+      assertThat(stuck.look(healthy)).isFalse();
       assertThat(stuck.look(follower(1, 60_000))).as("the count starts over").isFalse();
-      assertThat(stuck.look(fine)).isFalse();
+      assertThat(stuck.look(healthy)).isFalse();
     }
   }
 
-  private static RoleInfoProto follower(int underWay, long silentMillis) {
-    return RoleInfoProto.newBuilder().setFollowerInfo(FollowerInfoProto.newBuilder().setOutstandingOp(underWay)
+  private static RoleInfoProto follower(int inFlight, long silentMillis) {
+    return RoleInfoProto.newBuilder().setFollowerInfo(FollowerInfoProto.newBuilder().setOutstandingOp(inFlight)
         .setLeaderInfo(ServerRpcProto.newBuilder().setLastRpcElapsedTimeMs(silentMillis))).build();
   }
 }

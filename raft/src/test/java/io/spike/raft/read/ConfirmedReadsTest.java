@@ -30,12 +30,12 @@ class ConfirmedReadsTest {
   private static final Set<String> THREE = Set.of("a", "b", "c");
 
   /** Stretches all timers by this factor, so that a busy machine does not affect the results. */
-  private static final int TIMEOUT = 40;
+  private static final int TIMER_SCALE = 40;
 
   private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1) {
     @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-      return super.schedule(task, TIMEOUT * delay, unit);
+      return super.schedule(task, TIMER_SCALE * delay, unit);
     }
   };
   private final FakeGroup group = new FakeGroup();
@@ -49,21 +49,21 @@ class ConfirmedReadsTest {
   @Test
   void voterRequestInCurrentTermSkipsRound() {
     assertThat(reads.confirm("b", TERM)).isCompletedWithValue(APPLIED);
-    assertThat(group.asked).isEmpty();
+    assertThat(group.contacted).isEmpty();
   }
 
   @Test
   void roundRunsUnlessRequesterCompletesQuorum() throws Exception {
     for (long term : new long[]{TERM - 1, TERM + 1}) {
-      asks(() -> reads.confirm("b", term));
+      assertRunsRound(() -> reads.confirm("b", term));
     }
-    asks(() -> reads.confirm("z", TERM));
-    asks(() -> reads.confirm("b.1", TERM));
-    asks(() -> reads.confirm("a", TERM));
+    assertRunsRound(() -> reads.confirm("z", TERM));
+    assertRunsRound(() -> reads.confirm("b.1", TERM));
+    assertRunsRound(() -> reads.confirm("a", TERM));
     group.voters = new Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
-    asks(() -> reads.confirm("b", TERM));
+    assertRunsRound(() -> reads.confirm("b", TERM));
     group.voters = new Voters(THREE, Set.of("a", "c", "d"));
-    asks(() -> reads.confirm("b", TERM));
+    assertRunsRound(() -> reads.confirm("b", TERM));
   }
 
   @Test
@@ -77,52 +77,52 @@ class ConfirmedReadsTest {
   @Test
   void lastResponderIsContactedFirst() throws Exception {
     group.silent.add("c");
-    assertThat(confirmed()).containsExactlyInAnyOrder("b", "c");
-    assertThat(confirmed()).containsExactly("b");
+    assertThat(runRound()).containsExactlyInAnyOrder("b", "c");
+    assertThat(runRound()).containsExactly("b");
     group.silent.clear();
     group.silent.add("b");
-    assertThat(confirmed()).containsExactly("b", "c");
-    assertThat(confirmed()).containsExactly("c");
+    assertThat(runRound()).containsExactly("b", "c");
+    assertThat(runRound()).containsExactly("c");
   }
 
   @Test
   void lateResponderIsNotPreferred() throws Exception {
     CompletableFuture<Long> late = new CompletableFuture<>();
-    group.answers.put("c", late);
-    assertThat(confirmed()).containsExactlyInAnyOrder("b", "c");
+    group.responses.put("c", late);
+    assertThat(runRound()).containsExactlyInAnyOrder("b", "c");
     late.complete(TERM);
-    assertThat(confirmed()).containsExactly("b");
+    assertThat(runRound()).containsExactly("b");
   }
 
   @Test
   void preferredPeerFailureFallsBackImmediately() throws Exception {
     group.silent.add("c");
-    confirmed();
+    runRound();
     group.silent.clear();
-    for (CompletableFuture<Long> noHelp : List.of(CompletableFuture.<Long>failedFuture(new IOException("gone")),
+    for (CompletableFuture<Long> unusable : List.of(CompletableFuture.<Long>failedFuture(new IOException("gone")),
         CompletableFuture.completedFuture(TERM - 1))) {
-      group.answers.put("b", noHelp);
-      group.asked.clear();
+      group.responses.put("b", unusable);
+      group.contacted.clear();
       CompletableFuture<Long> read = reads.confirm();
-      assertThat(group.asked).as("before any timer").containsExactly("b", "c");
+      assertThat(group.contacted).as("before any timer").containsExactly("b", "c");
       assertThat(read.get(20, TimeUnit.SECONDS)).isEqualTo(APPLIED);
-      group.answers.clear();
+      group.responses.clear();
       group.silent.add("c");
-      confirmed();
-      confirmed();
+      runRound();
+      runRound();
       group.silent.clear();
     }
   }
 
   @Test
   void roundStartFailureDoesNotBlockLaterReads() throws Exception {
-    for (Runnable trouble : List.<Runnable>of(() -> group.brokenVoters = true, () -> group.brokenLeads = true)) {
-      trouble.run();
+    for (Runnable fault : List.<Runnable>of(() -> group.brokenVoters = true, () -> group.brokenLeads = true)) {
+      fault.run();
       assertThatThrownBy(() -> reads.confirm().get(20, TimeUnit.SECONDS)).cause()
           .isInstanceOf(UnavailableException.class);
       group.brokenVoters = false;
       group.brokenLeads = false;
-      assertThat(confirmed()).isNotEmpty();
+      assertThat(runRound()).isNotEmpty();
     }
   }
 
@@ -145,28 +145,28 @@ class ConfirmedReadsTest {
   void fiveVotersAlwaysContactAllPeers() throws Exception {
     group.voters = new Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
     for (int round = 0; round < 3; round++) {
-      assertThat(confirmed()).hasSize(4);
+      assertThat(runRound()).hasSize(4);
     }
   }
 
   /** Runs one round and returns the contacted peers in order. */
-  private List<String> confirmed() throws Exception {
-    group.asked.clear();
+  private List<String> runRound() throws Exception {
+    group.contacted.clear();
     assertThat(reads.confirm().get(20, TimeUnit.SECONDS)).isEqualTo(APPLIED);
-    return List.copyOf(group.asked);
+    return List.copyOf(group.contacted);
   }
 
-  private void asks(Supplier<CompletableFuture<Long>> question) throws Exception {
-    group.asked.clear();
-    assertThat(question.get().get(20, TimeUnit.SECONDS)).isEqualTo(APPLIED);
-    assertThat(group.asked).isNotEmpty();
+  private void assertRunsRound(Supplier<CompletableFuture<Long>> read) throws Exception {
+    group.contacted.clear();
+    assertThat(read.get().get(20, TimeUnit.SECONDS)).isEqualTo(APPLIED);
+    assertThat(group.contacted).isNotEmpty();
   }
 
   private static final class FakeGroup implements ConfirmedReads.Group {
 
-    private final Queue<String> asked = new ConcurrentLinkedQueue<>();
+    private final Queue<String> contacted = new ConcurrentLinkedQueue<>();
     private final Set<String> silent = ConcurrentHashMap.newKeySet();
-    private final Map<String, CompletableFuture<Long>> answers = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Long>> responses = new ConcurrentHashMap<>();
     private volatile Voters voters = new Voters(THREE, Set.of());
     private volatile boolean leads = true;
     private volatile boolean brokenLeads;
@@ -195,10 +195,10 @@ class ConfirmedReadsTest {
 
     @Override
     public CompletableFuture<Long> termOf(String peer, Duration timeout) {
-      asked.add(peer);
-      CompletableFuture<Long> answer = answers.get(peer);
-      if (answer != null) {
-        return answer;
+      contacted.add(peer);
+      CompletableFuture<Long> response = responses.get(peer);
+      if (response != null) {
+        return response;
       }
       return silent.contains(peer)
           ? new CompletableFuture<>()

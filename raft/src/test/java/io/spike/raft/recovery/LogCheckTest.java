@@ -119,9 +119,9 @@ public class LogCheckTest {
     Arrays.fill(torn, 2048, torn.length, (byte) 0);
     Files.write(log.resolve("log_inprogress_2"), torn);
     assertThat(LogCheck.damage(log)).isEmpty();
-    byte[] turned = segment(10, 20);
-    turned[12] ^= 1;
-    Files.write(log.resolve("log_0-1"), turned);
+    byte[] flipped = segment(10, 20);
+    flipped[12] ^= 1;
+    Files.write(log.resolve("log_0-1"), flipped);
     assertThat(LogCheck.damage(log)).get().asString().contains("log_0-1 is damaged at offset 8 (entry 0)");
     Files.write(log.resolve("log_0-1"), segment(10));
     assertThat(LogCheck.damage(log)).get().asString().contains("log_0-1 ends at entry 0");

@@ -37,11 +37,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StoreRebuildIT {
 
   /** What happens to the store while the node is down. */
-  enum Harm {
+  enum Damage {
     /** Snapshots share the files, so they are corrupted too. */
-    BYTES_TURNED(true) {
+    BYTES_FLIPPED(true) {
       @Override
-      void to(Path table) throws IOException {
+      void applyTo(Path table) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
           byte[] start = new byte[(int) Math.min(64, file.length())];
           file.readFully(start);
@@ -54,29 +54,29 @@ class StoreRebuildIT {
       }
     },
     /** Snapshots share the file, so they are truncated too. */
-    CUT_SHORT(true) {
+    TRUNCATED(true) {
       @Override
-      void to(Path table) throws IOException {
+      void applyTo(Path table) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
           file.setLength(file.length() / 2);
         }
       }
     },
     /** Snapshots keep their own hard link. */
-    FILE_GONE(false) {
+    FILE_DELETED(false) {
       @Override
-      void to(Path table) throws IOException {
+      void applyTo(Path table) throws IOException {
         Files.delete(table);
       }
     };
 
-    private final boolean snapshotsToo;
+    private final boolean affectsSnapshots;
 
-    Harm(boolean snapshotsToo) {
-      this.snapshotsToo = snapshotsToo;
+    Damage(boolean affectsSnapshots) {
+      this.affectsSnapshots = affectsSnapshots;
     }
 
-    abstract void to(Path table) throws IOException;
+    abstract void applyTo(Path table) throws IOException;
   }
 
   private record Running(RaftNode node, LogStore store, DevSvidSource identity) implements AutoCloseable {
@@ -106,7 +106,7 @@ class StoreRebuildIT {
 
   private static TestCluster cluster(Path directory) throws IOException {
     return new TestCluster(directory, Duration.ofHours(1),
-        settings -> settings.withSnapshots(1 << 30, 100_000, 0).withSegmentBytes(64 << 10)).withoutCables();
+        settings -> settings.withSnapshots(1 << 30, 100_000, 0).withSegmentBytes(64 << 10)).withoutLinks();
   }
 
   private static Running start(TestCluster cluster, Path directory, String name) throws IOException {
@@ -121,18 +121,18 @@ class StoreRebuildIT {
   }
 
   /** Malformed proposals suffice: each rejection is recorded. */
-  private static void fill(RaftNode through, int count) {
-    List<CompletableFuture<byte[]>> refusals = new ArrayList<>();
+  private static void fill(RaftNode node, int count) {
+    List<CompletableFuture<byte[]>> rejections = new ArrayList<>();
     byte[] noise = "no proposal ".repeat(200).getBytes(StandardCharsets.UTF_8);
     for (int i = 0; i < count; i++) {
-      refusals.add(through.submit(noise, TestCluster.soon()));
+      rejections.add(node.submit(noise, TestCluster.soon()));
     }
-    refusals.forEach(CompletableFuture::join);
+    rejections.forEach(CompletableFuture::join);
   }
 
-  private static void caughtUp(Running node, RaftNode with) {
+  private static void awaitCatchUp(Running node, RaftNode reference) {
     Awaitility.await().atMost(Duration.ofSeconds(60))
-        .until(() -> node.store().applied().index() >= with.status().applied() - 1);
+        .until(() -> node.store().applied().index() >= reference.status().applied() - 1);
     node.node().confirmRead(TestCluster.soon()).join();
   }
 
@@ -144,36 +144,36 @@ class StoreRebuildIT {
 
   @ParameterizedTest
   @EnumSource
-  void damagedStoreIsRebuiltUnderSameId(Harm harm, @TempDir Path directory) throws IOException {
+  void damagedStoreIsRebuiltUnderSameId(Damage damage, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = cluster(directory);
         Running first = start(cluster, directory, "node-1");
         Running second = start(cluster, directory, "node-2")) {
       Path own = directory.resolve("node-3");
       long before;
       try (Running third = start(cluster, directory, "node-3")) {
-        caughtUp(third, first.node());
+        awaitCatchUp(third, first.node());
         fill(first.node(), 300);
-        caughtUp(third, first.node());
+        awaitCatchUp(third, first.node());
         third.node().files().triggerSnapshot().join();
         fill(first.node(), 20);
-        caughtUp(third, first.node());
+        awaitCatchUp(third, first.node());
         before = third.store().applied().index();
       }
       List<Path> tables = tables(own.resolve("store"));
       assertThat(tables).isNotEmpty();
       for (Path table : tables) {
-        harm.to(table);
+        damage.applyTo(table);
       }
       try (Running third = start(cluster, directory, "node-3")) {
         fill(first.node(), 5);
-        caughtUp(third, first.node());
+        awaitCatchUp(third, first.node());
         assertThat(third.store().applied().index()).isGreaterThan(before);
-        assertThat(third.node().files().inherited() != 0).as("inherited a peer's files").isEqualTo(harm.snapshotsToo);
+        assertThat(third.node().files().inherited() != 0).as("inherited a peer's files").isEqualTo(damage.affectsSnapshots);
         assertThat(third.node().voters().current()).containsExactlyInAnyOrder("node-1", "node-2", "node-3");
         assertThat(third.store().state().root()).isEqualTo(first.store().state().root());
       }
       assertThat(own.resolve("store.damaged")).isDirectory();
-      assertThat(Files.exists(own.resolve("snapshot.damaged"))).isEqualTo(harm.snapshotsToo);
+      assertThat(Files.exists(own.resolve("snapshot.damaged"))).isEqualTo(damage.affectsSnapshots);
       assertThat(own.resolve("raft.replaced")).doesNotExist();
       assertThat(second.node().status().leader()).isNotNull();
       assertThat(cluster.halts()).isEmpty();
@@ -188,18 +188,18 @@ class StoreRebuildIT {
         Running second = start(cluster, directory, "node-2")) {
       Path own = directory.resolve("node-3");
       try (Running third = start(cluster, directory, "node-3")) {
-        caughtUp(third, first.node());
-        lead(third, first, second);
+        awaitCatchUp(third, first.node());
+        makeLeader(third, first, second);
         fill(first.node(), 300);
         third.node().files().triggerSnapshot().join();
         fill(first.node(), 20);
       }
       for (Path table : tables(own.resolve("store"))) {
-        Harm.BYTES_TURNED.to(table);
+        Damage.BYTES_FLIPPED.applyTo(table);
       }
       try (Running third = start(cluster, directory, "node-3")) {
         fill(third.node(), 5);
-        caughtUp(third, first.node());
+        awaitCatchUp(third, first.node());
         assertThat(third.store().state().root()).isEqualTo(first.store().state().root());
       }
       assertThat(own.resolve("raft.replaced")).doesNotExist();
@@ -207,7 +207,7 @@ class StoreRebuildIT {
     }
   }
 
-  private static void lead(Running candidate, Running... others) {
+  private static void makeLeader(Running candidate, Running... others) {
     for (Running other : others) {
       if (other.node().status().ready()) {
         other.node().transferLeadership(candidate.node().status().self(), Duration.ofSeconds(30)).join();
@@ -223,15 +223,15 @@ class StoreRebuildIT {
         Running second = start(cluster, directory, "node-2")) {
       RaftSettings settings = cluster.settings("node-3");
       try (Running third = start(cluster, directory, "node-3")) {
-        caughtUp(third, second.node());
+        awaitCatchUp(third, second.node());
         fill(first.node(), 30);
-        caughtUp(third, second.node());
+        awaitCatchUp(third, second.node());
         RaftNode.storeDamaged(settings, new DamagedException("store x cannot be read: block checksum mismatch", null));
         assertThat(cluster.halts()).singleElement().asString().contains("block checksum mismatch");
       }
       assertThat(directory.resolve("node-3/raft/rebuild-store")).content().contains("block checksum mismatch");
       try (Running third = start(cluster, directory, "node-3")) {
-        caughtUp(third, second.node());
+        awaitCatchUp(third, second.node());
       }
       assertThat(directory.resolve("node-3/store.damaged")).isDirectory();
       assertThat(directory.resolve("node-3/raft/rebuild-store")).doesNotExist();

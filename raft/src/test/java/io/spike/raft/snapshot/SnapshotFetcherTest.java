@@ -46,16 +46,16 @@ class SnapshotFetcherTest {
   private SnapshotFetcher fetcher;
   private Server server;
   private final AtomicInteger lists = new AtomicInteger();
-  private final AtomicInteger pieces = new AtomicInteger();
-  private int refusedPiece = -1;
+  private final AtomicInteger chunks = new AtomicInteger();
+  private int failingChunk = -1;
 
   /** Counts requests and fails one chunk. */
-  private final ServerInterceptor watch = new ServerInterceptor() {
+  private final ServerInterceptor interceptor = new ServerInterceptor() {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
         ServerCallHandler<Q, A> next) {
       boolean list = call.getMethodDescriptor().getFullMethodName().equals(Grpc.NEWEST.getFullMethodName());
-      if ((list ? lists : pieces).getAndIncrement() == refusedPiece && !list) {
+      if ((list ? lists : chunks).getAndIncrement() == failingChunk && !list) {
         call.close(Status.UNAVAILABLE.withDescription("not now"), new Metadata());
         return new ServerCall.Listener<>() {};
       }
@@ -69,7 +69,7 @@ class SnapshotFetcherTest {
     own = new SnapshotDirectory(directory.resolve("b/sm"), directory.resolve("b/tmp"));
     inheritance = new Inheritance(InheritanceTest.settings(Files.createDirectories(directory.resolve("b"))));
     server = NettyServerBuilder.forPort(0).addService(ServerInterceptors.intercept(
-        new SnapshotService(source, _ -> {}).definition(), watch, Grpc.onlyFor(GROUP, "a"))).build().start();
+        new SnapshotService(source, _ -> {}).definition(), interceptor, Grpc.onlyFor(GROUP, "a"))).build().start();
     fetcher = new SnapshotFetcher(own, directory.resolve("b/tmp"), 100 << 20, inheritance,
         peer -> new PeerChannel("127.0.0.1:" + server.getPort(), null, Grpc.addressedTo(GROUP, peer), () -> null));
   }
@@ -132,7 +132,7 @@ class SnapshotFetcherTest {
     assertThat(fetcher.fetch(400, List.of("a"))).isEqualTo(AT);
     assertThat(own.path(AT).resolve("deep/big")).hasBinaryContent(big);
     assertThat(own.path(AT).resolve("other")).doesNotExist();
-    assertThat(pieces).as("half a MiB was missing").hasValue(1);
+    assertThat(chunks).as("half a MiB was missing").hasValue(1);
     assertThat(scratch()).isEmpty();
     assertThat(inheritance.newest()).isNotZero();
 
@@ -148,7 +148,7 @@ class SnapshotFetcherTest {
     Path mine = adopt(own, new RaftPosition(2, 100), "same", random(100));
     fetcher.fetch(400, List.of("a"));
     assertThat(Files.isSameFile(mine, own.path(AT).resolve("same"))).isTrue();
-    assertThat(pieces).hasValue(0);
+    assertThat(chunks).hasValue(0);
   }
 
   @Test
@@ -167,9 +167,9 @@ class SnapshotFetcherTest {
   @Test
   void failedChunkIsRetriedOnSamePeer() throws IOException {
     adopt(source, AT, "big", random(3_500_000));
-    refusedPiece = 2;
+    failingChunk = 2;
     fetcher.fetch(400, List.of("a", "b"));
-    assertThat(pieces).as("four chunks and one retry").hasValue(5);
+    assertThat(chunks).as("four chunks and one retry").hasValue(5);
     assertThat(lists).hasValue(1);
   }
 

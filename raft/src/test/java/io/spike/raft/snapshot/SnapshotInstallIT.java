@@ -20,22 +20,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class SnapshotInstallIT {
 
-  private static RaftSettings small(RaftSettings settings) {
+  private static RaftSettings withSmallLog(RaftSettings settings) {
     return settings.withSnapshots(256 << 10, 100_000, 0).withSegmentBytes(64 << 10);
   }
 
-  private static void fill(TestCluster cluster, String through, String prefix, int count) {
+  private static void fill(TestCluster cluster, String node, String prefix, int count) {
     List<CompletableFuture<byte[]>> writes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      writes.add(cluster.submit(through, prefix + i, 2000));
+      writes.add(cluster.submit(node, prefix + i, 2000));
     }
     writes.forEach(CompletableFuture::join);
-    cluster.node(through).files().triggerSnapshot().join();
+    cluster.node(node).files().triggerSnapshot().join();
   }
 
   @Test
   void emptyAndLaggingNodesCatchUpBySnapshot(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), SnapshotInstallIT::small)) {
+    try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), SnapshotInstallIT::withSmallLog)) {
       cluster.start("node-1");
       cluster.start("node-2");
       fill(cluster, cluster.leader(), "a", 1000);
@@ -72,7 +72,7 @@ class SnapshotInstallIT {
 
   @Test
   void sizeTriggersSnapshotAndPurgesOldFiles(@TempDir Path directory) throws IOException {
-    try (TestCluster cluster = TestCluster.started(directory, SnapshotInstallIT::small)) {
+    try (TestCluster cluster = TestCluster.started(directory, SnapshotInstallIT::withSmallLog)) {
       String leader = cluster.leader();
       Path group = directory.resolve(leader).resolve("raft")
           .resolve(cluster.settings(leader).groupId().toString());

@@ -49,11 +49,11 @@ class SnapshotTakerIT {
   private static final long EVERY_ENTRIES = 5;
 
   /** A replica without Ratis. Its own apply thread takes one snapshot for each released permit. */
-  private static final class Alone implements SnapshotTaker.Group, AutoCloseable {
-    private final ExecutorService applies = Executors.newSingleThreadExecutor(
+  private static final class StandaloneNode implements SnapshotTaker.Group, AutoCloseable {
+    private final ExecutorService applyThread = Executors.newSingleThreadExecutor(
         Thread.ofPlatform().daemon().name("applies").factory());
-    private final Semaphore let = new Semaphore(0);
-    private final AtomicInteger asked = new AtomicInteger();
+    private final Semaphore permits = new Semaphore(0);
+    private final AtomicInteger requests = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong index = new AtomicLong();
     private final FileReplica replica;
@@ -62,7 +62,7 @@ class SnapshotTakerIT {
     private volatile boolean installing;
     private volatile boolean earlierTimerFires;
 
-    Alone(Path directory) throws IOException {
+    StandaloneNode(Path directory) throws IOException {
       RaftSettings settings = RaftSettings
           .of(UUID.randomUUID(), "a", List.of(new Member("a", "127.0.0.1:1")), directory.resolve("raft"))
           .withSnapshots(EVERY_BYTES, EVERY_ENTRIES, 0);
@@ -75,11 +75,11 @@ class SnapshotTakerIT {
 
     /** Applies this many entries, as Ratis does. */
     void apply(int entries) {
-      applyInTurn(entries).join();
+      applyAsync(entries).join();
     }
 
     /** Queues the entries behind the apply thread's pending work. */
-    CompletableFuture<Void> applyInTurn(int entries) {
+    CompletableFuture<Void> applyAsync(int entries) {
       return CompletableFuture.runAsync(() -> {
         for (int i = 0; i < entries; i++) {
           long at = index.getAndIncrement();
@@ -90,24 +90,24 @@ class SnapshotTakerIT {
             throw new CompletionException(e);
           }
         }
-      }, applies);
+      }, applyThread);
     }
 
     @Override
     public CompletableFuture<Long> snapshot(Duration limit) {
-      asked.incrementAndGet();
+      requests.incrementAndGet();
       if (earlierTimerFires) {
         earlierTimerFires = false;
         return CompletableFuture.failedFuture(new TimeoutIOException("not taken within 60000ms"));
       }
       return CompletableFuture.supplyAsync(() -> {
-        let.acquireUninterruptibly();
+        permits.acquireUninterruptibly();
         try {
           return snapshots.take(replica).index();
         } catch (IOException e) {
           throw new CompletionException(e);
         }
-      }, applies);
+      }, applyThread);
     }
 
     @Override
@@ -133,20 +133,20 @@ class SnapshotTakerIT {
     @Override
     public void close() {
       taker.close();
-      let.release(1000);
+      permits.release(1000);
       // Wait for pending writes before the directory is deleted.
-      applies.close();
+      applyThread.close();
       replica.close();
     }
   }
 
   @Test
   void preparationDoesNotBlockApplyThread(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
-      node.let.release();
+      node.permits.release();
       // Entries applied during preparation are included in the snapshot.
-      node.replica.prepareBy(() -> node.apply(2));
+      node.replica.onPrepare(() -> node.apply(2));
       assertThat(node.taker.take().join()).isEqualTo(2);
       assertThat(node.snapshots.newest().index()).isEqualTo(2);
       assertThat(node.replica.checkpointSteps()).containsExactly("prepare on raft-snapshots-a",
@@ -156,12 +156,12 @@ class SnapshotTakerIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void snapshotIsTakenEvenIfPreparationFails(boolean ofTheDisk, @TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+  void snapshotIsTakenEvenIfPreparationFails(boolean diskFailure, @TempDir Path directory) throws IOException {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(3);
-      node.let.release();
-      node.replica.prepareBy(() -> {
-        if (ofTheDisk) {
+      node.permits.release();
+      node.replica.onPrepare(() -> {
+        if (diskFailure) {
           throw new IOException("no space left");
         }
         throw new IllegalStateException("closed");
@@ -172,9 +172,9 @@ class SnapshotTakerIT {
 
   @Test
   void preparationIsSkippedWithoutNewEntries(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
-      node.let.release(2);
+      node.permits.release(2);
       node.taker.take().join();
       assertThat(node.taker.take().join()).isZero();
       assertThat(node.replica.checkpointSteps()).hasSize(2);
@@ -183,62 +183,62 @@ class SnapshotTakerIT {
 
   @Test
   void concurrentRequestsGetSeparateSequentialSnapshots(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
       CompletableFuture<Long> first = node.taker.take();
       CompletableFuture<Long> second = node.taker.take();
-      Awaitility.await().atMost(TIMEOUT).until(() -> node.asked.get() == 1);
-      node.replica.prepareBy(() -> node.apply(1));
-      CompletableFuture<Void> more = node.applyInTurn(1);
-      node.let.release();
+      Awaitility.await().atMost(TIMEOUT).until(() -> node.requests.get() == 1);
+      node.replica.onPrepare(() -> node.apply(1));
+      CompletableFuture<Void> more = node.applyAsync(1);
+      node.permits.release();
       assertThat(first.join()).isZero();
       more.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-      node.let.release();
+      node.permits.release();
       assertThat(second.join()).isPositive();
-      assertThat(node.asked.get()).isEqualTo(2);
+      assertThat(node.requests.get()).isEqualTo(2);
     }
   }
 
   @Test
   void byteOrEntryThresholdRequestsOneSnapshot(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply((int) EVERY_ENTRIES - 1);
       node.taker.watch();
       node.bytes.set(EVERY_BYTES - 1);
       node.taker.watch();
-      assertThat(node.asked.get()).isZero();
+      assertThat(node.requests.get()).isZero();
 
       node.apply(1);
       node.installing = true;
       node.taker.watch();
-      assertThat(node.asked.get()).isZero();
+      assertThat(node.requests.get()).isZero();
       node.installing = false;
       node.taker.watch();
       node.taker.watch();
-      node.let.release();
+      node.permits.release();
       Awaitility.await().atMost(TIMEOUT).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES - 1);
       // Requests are served in order, so a duplicate would have been counted by now.
-      node.let.release();
+      node.permits.release();
       node.taker.take().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
-      assertThat(node.asked.get()).isEqualTo(2);
+      assertThat(node.requests.get()).isEqualTo(2);
 
       node.bytes.set(EVERY_BYTES);
       node.apply(1);
       // watch() has no effect until the previous request has completed.
       Awaitility.await().atMost(TIMEOUT).until(() -> {
         node.taker.watch();
-        return node.asked.get() == 3;
+        return node.requests.get() == 3;
       });
-      node.let.release();
+      node.permits.release();
       Awaitility.await().atMost(TIMEOUT).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES);
     }
   }
 
   @Test
   void coverMoreThanAdvancesLogAndTakesSnapshot(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
-      node.let.release();
+      node.permits.release();
       node.taker.coverMoreThan(3);
       assertThat(node.snapshots.newest().index()).isGreaterThan(3);
       assertThat(node.replica.checkpointSteps()).first().asString().startsWith("prepare on ");
@@ -247,21 +247,21 @@ class SnapshotTakerIT {
 
   @Test
   void timeoutOfEarlierRequestIsRetried(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(3);
-      node.let.release();
+      node.permits.release();
       node.earlierTimerFires = true;
       assertThat(node.taker.take()).succeedsWithin(TIMEOUT).isEqualTo(2L);
-      assertThat(node.asked).hasValue(2);
+      assertThat(node.requests).hasValue(2);
     }
   }
 
   @Test
   void closeFailsPendingRequests(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
+    try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
       List<CompletableFuture<Long>> waiting = List.of(node.taker.take(), node.taker.take(), node.taker.take());
-      Awaitility.await().atMost(TIMEOUT).until(() -> node.asked.get() == 1);
+      Awaitility.await().atMost(TIMEOUT).until(() -> node.requests.get() == 1);
       node.taker.close();
       for (CompletableFuture<Long> request : waiting) {
         assertThatThrownBy(request::join).hasCauseInstanceOf(UnavailableException.class)
@@ -275,8 +275,8 @@ class SnapshotTakerIT {
 
   @Test
   void oldSnapshotsAreHiddenThenDeletedInBackground(@TempDir Path directory) throws IOException {
-    try (Alone node = new Alone(directory)) {
-      node.let.release(3);
+    try (StandaloneNode node = new StandaloneNode(directory)) {
+      node.permits.release(3);
       for (int i = 0; i < 3; i++) {
         node.apply(1);
         node.taker.take().join();

@@ -19,20 +19,20 @@ class AppendFailureTest {
   private static final RaftGroupMemberId SELF = RaftGroupMemberId.valueOf(RaftPeerId.valueOf("a"),
       RaftGroupId.randomId());
 
-  private static boolean unknown(Exception ofRatis) {
-    return RatisGroup.failure(new CompletionException(ofRatis)).unknown();
+  private static boolean isOutcomeUnknown(Exception ratisError) {
+    return RatisGroup.failure(new CompletionException(ratisError)).unknown();
   }
 
   @Test
   void errorsPossibleAfterAppendLeaveOutcomeUnknown() {
-    assertThat(unknown(new ResourceUnavailableException("Failed to add a pending write request"))).isTrue();
-    assertThat(unknown(new NotLeaderException(SELF, null, null))).isTrue();
+    assertThat(isOutcomeUnknown(new ResourceUnavailableException("Failed to add a pending write request"))).isTrue();
+    assertThat(isOutcomeUnknown(new NotLeaderException(SELF, null, null))).isTrue();
   }
 
   @Test
   void errorsOnlyBeforeAppendHaveKnownOutcome() {
-    assertThat(unknown(new LeaderNotReadyException(SELF))).isFalse();
-    assertThat(unknown(new LeaderSteppingDownException("is stepping down"))).isFalse();
-    assertThat(unknown(new ServerNotReadyException("is not in RUNNING"))).isFalse();
+    assertThat(isOutcomeUnknown(new LeaderNotReadyException(SELF))).isFalse();
+    assertThat(isOutcomeUnknown(new LeaderSteppingDownException("is stepping down"))).isFalse();
+    assertThat(isOutcomeUnknown(new ServerNotReadyException("is not in RUNNING"))).isFalse();
   }
 }

@@ -6,23 +6,23 @@ import org.junit.jupiter.api.Test;
 
 class BatchLingerTest {
 
-  private final BatchLinger returning = new BatchLinger();
+  private final BatchLinger linger = new BatchLinger();
 
   @Test
   void expectsMostAcknowledgedWritersToReturn() {
-    assertThat(returning.expected(1, 0)).isEqualTo(1);
-    assertThat(returning.expected(1, 1)).isEqualTo(2);
-    assertThat(returning.expected(40, 24)).isEqualTo(60);
-    assertThat(returning.expected(0, 5)).isEqualTo(5);
+    assertThat(linger.expected(1, 0)).isEqualTo(1);
+    assertThat(linger.expected(1, 1)).isEqualTo(2);
+    assertThat(linger.expected(40, 24)).isEqualTo(60);
+    assertThat(linger.expected(0, 5)).isEqualTo(5);
   }
 
   @Test
   void absentWritersReduceWaitsToOneIn64() {
     int waits = 0;
     for (int entry = 0; entry < 6400; entry++) {
-      if (returning.expected(8, 8) > 8) {
+      if (linger.expected(8, 8) > 8) {
         waits++;
-        returning.waited(false);
+        linger.waited(false);
       }
     }
     assertThat(waits).isBetween(100, 110);
@@ -43,12 +43,12 @@ class BatchLingerTest {
   }
 
   /** Advances until an entry waits, and returns the number of entries. */
-  private int waitOnce(boolean came) {
+  private int waitOnce(boolean returned) {
     int entries = 1;
-    while (returning.expected(8, 8) == 8) {
+    while (linger.expected(8, 8) == 8) {
       entries++;
     }
-    returning.waited(came);
+    linger.waited(returned);
     return entries;
   }
 }

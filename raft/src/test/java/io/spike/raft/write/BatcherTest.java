@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatcherTest {
 
   /** Schedulers that run a task immediately or never. */
-  private static final BiConsumer<Runnable, Duration> AT_ONCE = (task, _) -> task.run();
+  private static final BiConsumer<Runnable, Duration> IMMEDIATELY = (task, _) -> task.run();
   private static final BiConsumer<Runnable, Duration> NEVER = (_, _) -> {};
 
   /** A log whose appends the test completes. */
@@ -31,7 +31,7 @@ class BatcherTest {
     private final ArrayDeque<CompletableFuture<byte[]>> inFlight = new ArrayDeque<>();
     private final List<List<String>> entries = new ArrayList<>();
     private final List<Long> stamps = new ArrayList<>();
-    private int most;
+    private int maxInFlight;
 
     CompletableFuture<byte[]> append(byte[] entry) {
       try {
@@ -43,19 +43,19 @@ class BatcherTest {
       }
       CompletableFuture<byte[]> reply = new CompletableFuture<>();
       inFlight.add(reply);
-      most = Math.max(most, inFlight.size());
+      maxInFlight = Math.max(maxInFlight, inFlight.size());
       return reply;
     }
 
-    void answer() {
+    void commitNext() {
       List<byte[]> outcomes = entries.get(entries.size() - inFlight.size()).stream()
           .map(p -> ("ok " + p).getBytes(StandardCharsets.UTF_8)).toList();
       inFlight.remove().complete(BatchFrame.reply(outcomes));
     }
   }
 
-  private static Batcher batcher(ManualLog log, BiConsumer<Runnable, Duration> later) {
-    return new Batcher(log::append, () -> true, () -> CompletableFuture.completedFuture(1L), later, Runnable::run);
+  private static Batcher batcher(ManualLog log, BiConsumer<Runnable, Duration> scheduler) {
+    return new Batcher(log::append, () -> true, () -> CompletableFuture.completedFuture(1L), scheduler, Runnable::run);
   }
 
   private static byte[] bytes(String text) {
@@ -67,7 +67,7 @@ class BatcherTest {
   void batchingPreservesOrder(long seed) {
     Random random = new Random(seed);
     ManualLog log = new ManualLog();
-    Batcher batcher = batcher(log, AT_ONCE);
+    Batcher batcher = batcher(log, IMMEDIATELY);
     List<CompletableFuture<byte[]>> outcomes = new ArrayList<>();
     List<String> submitted = new ArrayList<>();
     while (submitted.size() < 2000) {
@@ -77,14 +77,14 @@ class BatcherTest {
         outcomes.add(batcher.submit(bytes(proposal)));
       }
       if (!log.inFlight.isEmpty()) {
-        log.answer();
+        log.commitNext();
       }
     }
     while (!log.inFlight.isEmpty()) {
-      log.answer();
+      log.commitNext();
     }
     assertThat(log.entries.stream().flatMap(List::stream).toList()).isEqualTo(submitted);
-    assertThat(log.most).as("entries in flight").isEqualTo(1);
+    assertThat(log.maxInFlight).as("entries in flight").isEqualTo(1);
     assertThat(log.entries).allSatisfy(entry -> {
       assertThat(entry).hasSizeLessThanOrEqualTo(Batcher.MAX_PROPOSALS);
       assertThat(entry.stream().mapToInt(String::length).sum()).isLessThanOrEqualTo(Batcher.MAX_BATCH_BYTES);
@@ -100,9 +100,9 @@ class BatcherTest {
     Batcher batcher = batcher(log, NEVER);
     CompletableFuture<?> again = batcher.submit(bytes("first")).thenCompose(_ -> batcher.submit(bytes("again")));
     CompletableFuture<?> other = batcher.submit(bytes("other"));
-    log.answer();
+    log.commitNext();
     assertThat(log.entries).containsExactly(List.of("first"), List.of("other", "again"));
-    log.answer();
+    log.commitNext();
     assertThat(again).isCompleted();
     assertThat(other).isCompleted();
   }
@@ -118,14 +118,14 @@ class BatcherTest {
     });
     batcher.submit(bytes("a1"));
     batcher.submit(bytes("b1"));
-    log.answer();
+    log.commitNext();
     assertThat(log.entries).as("b waits for a").hasSize(1);
     batcher.submit(bytes("a2"));
     assertThat(log.entries).containsExactly(List.of("a1"), List.of("b1", "a2"));
 
     // This entry takes longer than the maximum linger.
     Thread.sleep(30);
-    log.answer();
+    log.commitNext();
     batcher.submit(bytes("b2"));
     timers.getFirst().run();
     assertThat(log.entries).as("the timer of an earlier entry is ignored").hasSize(2);
@@ -144,7 +144,7 @@ class BatcherTest {
     for (int i = 1; i <= 5; i++) {
       batcher.submit(bytes("p" + i));
       assertThat(log.entries).hasSize(i);
-      log.answer();
+      log.commitNext();
     }
     assertThat(waits).isEmpty();
   }
@@ -156,9 +156,9 @@ class BatcherTest {
     for (int i = 0; i < 8; i++) {
       batcher.submit(bytes("p" + i));
     }
-    log.answer();
+    log.commitNext();
     batcher.nudge();
-    log.answer();
+    log.commitNext();
     assertThat(log.entries).as("the next one waits for seven").hasSize(2);
     batcher.submit(new byte[Batcher.MAX_BATCH_BYTES]);
     assertThat(log.entries).hasSize(3);
@@ -167,13 +167,13 @@ class BatcherTest {
   @Test
   void emptyBatchCountsAsInFlight() {
     ManualLog log = new ManualLog();
-    Batcher batcher = batcher(log, AT_ONCE);
+    Batcher batcher = batcher(log, IMMEDIATELY);
     batcher.nudge();
     batcher.submit(bytes("p"));
     assertThat(log.entries).containsExactly(List.of());
-    log.answer();
+    log.commitNext();
     assertThat(log.entries).containsExactly(List.of(), List.of("p"));
-    assertThat(log.most).as("entries in flight").isEqualTo(1);
+    assertThat(log.maxInFlight).as("entries in flight").isEqualTo(1);
   }
 
   @Test
@@ -182,25 +182,25 @@ class BatcherTest {
     Batcher batcher = batcher(log, NEVER);
     batcher.submit(bytes("a1"));
     batcher.submit(bytes("b1"));
-    log.answer();
+    log.commitNext();
     assertThat(log.entries).hasSize(1);
     assertThat(batcher.hold()).as("nothing is in flight").isCompleted();
     batcher.release();
     assertThat(log.entries).containsExactly(List.of("a1"), List.of("b1"));
 
     batcher.submit(bytes("a2"));
-    log.answer();
+    log.commitNext();
     assertThat(log.entries).hasSize(2);
     batcher.nudge();
     assertThat(log.entries).last().isEqualTo(List.of("a2"));
-    assertThat(log.most).as("entries in flight").isEqualTo(1);
+    assertThat(log.maxInFlight).as("entries in flight").isEqualTo(1);
   }
 
   @Test
   void batchWaitsForItsTimestamp() {
     ManualLog log = new ManualLog();
     CompletableFuture<Long> stamp = new CompletableFuture<>();
-    Batcher batcher = new Batcher(log::append, () -> true, () -> stamp, AT_ONCE, Runnable::run);
+    Batcher batcher = new Batcher(log::append, () -> true, () -> stamp, IMMEDIATELY, Runnable::run);
     batcher.submit(bytes("p"));
     assertThat(log.stamps).isEmpty();
     stamp.complete(1_800_000_000_000_000_042L);
@@ -210,7 +210,7 @@ class BatcherTest {
   @Test
   void fullQueueRejectsWithKnownOutcome() {
     ManualLog log = new ManualLog();
-    Batcher batcher = batcher(log, AT_ONCE);
+    Batcher batcher = batcher(log, IMMEDIATELY);
     for (int i = 0; i <= Batcher.MAX_QUEUED; i++) {
       assertThat(batcher.submit(bytes("p" + i))).isNotCompleted();
     }
@@ -225,13 +225,13 @@ class BatcherTest {
   void heldProposalsFailAfterLeadershipLoss() {
     ManualLog log = new ManualLog();
     AtomicBoolean leads = new AtomicBoolean(true);
-    Batcher batcher = new Batcher(log::append, leads::get, () -> CompletableFuture.completedFuture(1L), AT_ONCE,
+    Batcher batcher = new Batcher(log::append, leads::get, () -> CompletableFuture.completedFuture(1L), IMMEDIATELY,
         Runnable::run);
     batcher.submit(bytes("first"));
     CompletableFuture<?> idle = batcher.hold();
     CompletableFuture<byte[]> waiting = batcher.submit(bytes("second"));
     assertThat(idle).isNotCompleted();
-    log.answer();
+    log.commitNext();
     assertThat(idle).isCompleted();
     assertThat(log.entries).hasSize(1);
     leads.set(false);
@@ -246,7 +246,7 @@ class BatcherTest {
   @Test
   void failedAppendLeavesOutcomeUnknown() {
     ManualLog log = new ManualLog();
-    Batcher batcher = batcher(log, AT_ONCE);
+    Batcher batcher = batcher(log, IMMEDIATELY);
     CompletableFuture<byte[]> write = batcher.submit(bytes("p"));
     log.inFlight.remove().completeExceptionally(new AppendFailure(true, "NotLeaderException"));
     assertThatThrownBy(write::join).cause().isInstanceOfSatisfying(UnavailableException.class,

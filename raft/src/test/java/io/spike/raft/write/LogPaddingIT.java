@@ -34,7 +34,7 @@ class LogPaddingIT {
       cluster.write(cluster.leader(), ERASED);
       cluster.awaitEqual(1);
       for (String name : cluster.names()) {
-        assertThat(holds(cluster, directory, name)).as("before, %s", name).isTrue();
+        assertThat(logContainsMarker(cluster, directory, name)).as("before, %s", name).isTrue();
       }
       long index = cluster.node(cluster.leader()).status().applied();
       // Padding fails if leadership changes meanwhile, as it may on a busy machine. The erasure task then retries on the new leader.
@@ -46,7 +46,7 @@ class LogPaddingIT {
           node.files().renewSnapshots();
           return node.files().firstInLog() > index;
         });
-        assertThat(holds(cluster, directory, name)).as("afterwards, %s", name).isFalse();
+        assertThat(logContainsMarker(cluster, directory, name)).as("afterwards, %s", name).isFalse();
         assertThat(snapshots(cluster, directory, name)).hasSize(1);
       }
       assertThat(cluster.read(cluster.follower())).isEqualTo(1);
@@ -94,7 +94,7 @@ class LogPaddingIT {
     return directory.resolve(name).resolve("raft").resolve(cluster.settings(name).groupId().toString());
   }
 
-  private static boolean holds(TestCluster cluster, Path directory, String name) throws IOException {
+  private static boolean logContainsMarker(TestCluster cluster, Path directory, String name) throws IOException {
     while (true) {
       try {
         for (Path file : files(group(cluster, directory, name).resolve("current"))) {

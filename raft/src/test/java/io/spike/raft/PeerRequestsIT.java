@@ -14,55 +14,55 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("faults")
-class AskOthersIT {
+class PeerRequestsIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Test
   void broadcastOmitsPeersThatFailToRespond(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
-      String asker = cluster.leader();
-      List<String> others = cluster.names().stream().filter(name -> !name.equals(asker)).toList();
-      assertThat(ask(cluster, asker)).describedAs("no peer has a handler yet").isEmpty();
+      String sender = cluster.leader();
+      List<String> others = cluster.names().stream().filter(name -> !name.equals(sender)).toList();
+      assertThat(broadcast(cluster, sender)).describedAs("no peer has a handler yet").isEmpty();
       for (String other : others) {
-        cluster.node(other).answerOthers(question -> (other + " heard " + text(question)).getBytes(
+        cluster.node(other).answerOthers(request -> (other + " heard " + text(request)).getBytes(
             StandardCharsets.UTF_8));
       }
-      assertThat(ask(cluster, asker)).containsExactlyInAnyOrder(others.get(0) + " heard hello",
+      assertThat(broadcast(cluster, sender)).containsExactlyInAnyOrder(others.get(0) + " heard hello",
           others.get(1) + " heard hello");
       cluster.node(others.get(0)).answerOthers(_ -> {
         throw new IllegalArgumentException("malformed request");
       });
-      assertThat(ask(cluster, asker)).containsExactly(others.get(1) + " heard hello");
+      assertThat(broadcast(cluster, sender)).containsExactly(others.get(1) + " heard hello");
       cluster.kill(others.get(1));
-      assertThat(ask(cluster, asker)).isEmpty();
+      assertThat(broadcast(cluster, sender)).isEmpty();
     }
   }
 
   @Test
   void taskRunsOnAddressedNode(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
-      String asker = cluster.leader();
-      List<String> others = cluster.names().stream().filter(name -> !name.equals(asker)).toList();
+      String sender = cluster.leader();
+      List<String> others = cluster.names().stream().filter(name -> !name.equals(sender)).toList();
       byte[] task = "work".getBytes(StandardCharsets.UTF_8);
-      assertThatThrownBy(() -> cluster.node(asker).ask(others.get(0), task, TIMEOUT).join())
+      assertThatThrownBy(() -> cluster.node(sender).ask(others.get(0), task, TIMEOUT).join())
           .hasRootCauseInstanceOf(UnavailableException.class).hasMessageContaining("is still starting");
       cluster.node(others.get(0)).doTasks(work -> (text(work) + " done").getBytes(StandardCharsets.UTF_8));
-      assertThat(text(cluster.node(asker).ask(others.get(0), task, TIMEOUT).join())).isEqualTo("work done");
+      assertThat(text(cluster.node(sender).ask(others.get(0), task, TIMEOUT).join())).isEqualTo("work done");
       cluster.node(others.get(0)).doTasks(_ -> {
         throw new IllegalStateException("not today");
       });
-      assertThatThrownBy(() -> cluster.node(asker).ask(others.get(0), task, TIMEOUT).join())
+      assertThatThrownBy(() -> cluster.node(sender).ask(others.get(0), task, TIMEOUT).join())
           .rootCause().isInstanceOfSatisfying(UnavailableException.class,
               e -> assertThat(e.outcomeUnknown()).isTrue());
-      assertThatThrownBy(() -> cluster.node(asker).ask("nobody", task, TIMEOUT))
+      assertThatThrownBy(() -> cluster.node(sender).ask("nobody", task, TIMEOUT))
           .isInstanceOf(IllegalArgumentException.class);
     }
   }
 
-  private static List<String> ask(TestCluster cluster, String asker) {
-    return cluster.node(asker).askOthers("hello".getBytes(StandardCharsets.UTF_8), TIMEOUT).join().stream()
-        .map(AskOthersIT::text).toList();
+  private static List<String> broadcast(TestCluster cluster, String sender) {
+    return cluster.node(sender).askOthers("hello".getBytes(StandardCharsets.UTF_8), TIMEOUT).join().stream()
+        .map(PeerRequestsIT::text).toList();
   }
 
   private static String text(byte[] bytes) {
