@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditCommandsTest {
@@ -20,24 +21,23 @@ class AuditCommandsTest {
 
   @TempDir
   static Path directory;
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
   private static Bundles log;
   private final Shell offline = Shell.connectedTo(Shell.NOBODY);
 
   @BeforeAll
   static void start() throws IOException {
-    nexus = new FakeNexus();
     log = Bundles.in(directory.resolve("store"));
   }
 
   @AfterAll
   static void stop() {
     log.close();
-    nexus.close();
   }
 
   private static Result online(String command) {
-    return Shell.connectedTo(nexus.address()).run(command);
+    return nexus.shell().run(command);
   }
 
   private static Path file(String name, String text) throws IOException {

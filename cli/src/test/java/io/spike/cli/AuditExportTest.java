@@ -21,9 +21,9 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code spike audit export} and {@code tail}: each entry once or more, in order, to sinks of this machine. */
@@ -33,22 +33,16 @@ class AuditExportTest {
 
   @TempDir
   private Path directory;
-  private FakeNexus nexus;
-  private Shell shell;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
+  private final Shell shell = nexus.shell();
 
   @BeforeEach
-  void start() throws IOException {
-    nexus = new FakeNexus();
-    shell = Shell.connectedTo(nexus.address());
+  void setUp() {
     nexus.answer(LOG + " {'from':1,'to':0,'kind':''}", 200, page(1, 2, 3))
         .answer(LOG + " {'from':3,'to':0,'kind':''}", 200, page(3, 3, 3))
         .answer(LOG + " {'from':3,'to':3,'kind':''}", 200, page(3, 3, 3))
         .answer(LOG + " {'from':4,'to':0,'kind':''}", 200, "{'entries':[],'next':4,'newest':3}");
-  }
-
-  @AfterEach
-  void stop() {
-    nexus.close();
   }
 
   private static String page(int first, int last, int newest) {

@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,25 +20,10 @@ class AuditQuestionsTest {
   private static final String QUERY = "/v1/audit/query";
   private static final String USES = "/v1/audit/uses";
 
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
-  private Shell shell;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
-
-  @BeforeEach
-  void fresh() {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
-  }
+  private final Shell shell = nexus.shell();
 
   private static String record(int position) {
     return "{'position':'1." + position + "','time':'2026-01-02T03:04:05Z','last':'2026-01-02T03:04:06Z','count':2,"

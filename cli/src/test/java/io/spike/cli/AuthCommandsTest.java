@@ -7,11 +7,9 @@ import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,25 +21,14 @@ class AuthCommandsTest {
       + "'discoveryUrl':'https://sso.example.org','caBundle':'first\\nsecond\\n','roles':[{'name':'admin',"
       + "'spiffeId':'/people/{sub}','boundClaims':{'id':['42','true']},'ttlSeconds':900,'id':7}],'version':12}";
 
-  private static FakeNexus nexus;
-  private Shell shell;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
+  private final Shell shell = nexus.shell();
 
   @BeforeEach
-  void fresh() {
-    nexus.reset();
+  void setUp() {
     nexus.answer(GET, 200, "{'issuers':[" + SSO + "]}").answer(Routes.ISSUERS, 200, "{'issuers':[" + SSO + "]}")
         .answer(Routes.WHOAMI, 200, "{'roles':['superuser']}");
-    shell = Shell.connectedTo(nexus.address());
   }
 
   private String sent(String command) {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -48,6 +49,8 @@ class AwkwardValuesIT {
     AWKWARD.put("spring.datasource.password", LONG);
   }
 
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
   @TempDir
   private Path directory = Path.of("");
 
@@ -60,31 +63,30 @@ class AwkwardValuesIT {
 
   @Test
   void twelveAwkwardValuesAndNamesGoEveryWayInAndOut() throws Exception {
-    try (FakeNexus nexus = new FakeNexus().keepingSecrets()) {
-      Shell shell = Shell.connectedTo(nexus.address());
-      shell.directory = directory;
-      for (Map.Entry<String, String> pair : AWKWARD.entrySet()) {
-        String name = pair.getKey();
-        String value = pair.getValue();
-        Files.writeString(directory.resolve("in"), value);
-        Files.writeString(directory.resolve(".env"), "K='" + value.replace("'", "'\\''") + "'\n");
-        shell.input = value.getBytes(UTF_8);
-        List<String[]> ways = List.of(new String[]{"put", "--literal", name + "=" + value},
-            new String[]{"patch", "--literal", name + "=" + value}, new String[]{"put", "--raw", name + "=-"},
-            new String[]{"put", "--raw", name + "=@in"}, new String[]{"put", "--env-file", ".env"});
-        for (String[] way : ways) {
-          String path = "ä b/" + way[1] + "/" + name;
-          boolean envFile = way[1].equals("--env-file");
-          if (envFile) {
-            run(shell, "secret", way[0], path, way[1], way[2]);
-          } else {
-            run(shell, "secret", way[0], way[1], "--", path, way[2]);
-          }
-          same(way[1], name, value, run(shell, "secret", "get", path, "-k", envFile ? "K" : name, "--raw"));
+    nexus.keepingSecrets();
+    Shell shell = nexus.shell();
+    shell.directory = directory;
+    for (Map.Entry<String, String> pair : AWKWARD.entrySet()) {
+      String name = pair.getKey();
+      String value = pair.getValue();
+      Files.writeString(directory.resolve("in"), value);
+      Files.writeString(directory.resolve(".env"), "K='" + value.replace("'", "'\\''") + "'\n");
+      shell.input = value.getBytes(UTF_8);
+      List<String[]> ways = List.of(new String[]{"put", "--literal", name + "=" + value},
+          new String[]{"patch", "--literal", name + "=" + value}, new String[]{"put", "--raw", name + "=-"},
+          new String[]{"put", "--raw", name + "=@in"}, new String[]{"put", "--env-file", ".env"});
+      for (String[] way : ways) {
+        String path = "ä b/" + way[1] + "/" + name;
+        boolean envFile = way[1].equals("--env-file");
+        if (envFile) {
+          run(shell, "secret", way[0], path, way[1], way[2]);
+        } else {
+          run(shell, "secret", way[0], way[1], "--", path, way[2]);
         }
-        everyWayOut(shell, "ä b/--raw/" + name, name, value);
-        base64(shell, name, value);
+        same(way[1], name, value, run(shell, "secret", "get", path, "-k", envFile ? "K" : name, "--raw"));
       }
+      everyWayOut(shell, "ä b/--raw/" + name, name, value);
+      base64(shell, name, value);
     }
     System.out.println(compared + " comparisons of awkward values, all the same to the byte");
     assertThat(compared).isGreaterThan(12 * (5 + 11));

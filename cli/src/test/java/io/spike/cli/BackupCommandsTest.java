@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupCommandsTest {
@@ -25,21 +26,21 @@ class BackupCommandsTest {
   private static final Caller NODE = new Caller("spiffe://spike.ist/spike/nexus", "role", "");
   private static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");
 
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
   @TempDir
   Path directory;
 
   @Test
   void saveWarnsAboutUnexportedShardsAndRestoreAboutRevocations() throws Exception {
-    try (FakeNexus nexus = new FakeNexus()) {
-      nexus.answer(Routes.BACKUP_SAVE, backup()).answer(Routes.BACKUP_RESTORE, 200, "{}");
-      Shell shell = Shell.connectedTo(nexus.address());
-      shell.directory = directory;
+    nexus.answer(Routes.BACKUP_SAVE, backup()).answer(Routes.BACKUP_RESTORE, 200, "{}");
+    Shell shell = nexus.shell();
+    shell.directory = directory;
 
-      assertThat(shell.run("operator backup save spike.backup").err())
-          .contains("its recovery shards have not been exported");
-      assertThat(shell.run("operator backup restore spike.backup").err())
-          .contains("everything after 2026-01-02T03:04:05", "including revocations");
-    }
+    assertThat(shell.run("operator backup save spike.backup").err())
+        .contains("its recovery shards have not been exported");
+    assertThat(shell.run("operator backup restore spike.backup").err())
+        .contains("everything after 2026-01-02T03:04:05", "including revocations");
   }
 
   private byte[] backup() throws Exception {

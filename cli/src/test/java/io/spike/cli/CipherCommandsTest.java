@@ -12,10 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,27 +33,16 @@ class CipherCommandsTest {
   private static final String BLOB = "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c";
   private static final String SENT = " {'tenant':'','key':'AQIDBAUGBwgJCgsMDQ4PEBESExQVFhcYGRobHB0eHyA='}";
 
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
-  private Shell shell;
+  private final Shell shell = nexus.shell();
 
   @TempDir
   Path directory;
 
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
-
   @BeforeEach
-  void fresh() throws IOException {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
+  void setUp() throws IOException {
     shell.directory = directory;
     Files.write(directory.resolve("old.blob"), HexFormat.of().parseHex(BLOB));
   }

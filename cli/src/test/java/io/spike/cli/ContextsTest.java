@@ -23,10 +23,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,8 +33,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Contexts, stored tokens and their precedence. */
 class ContextsTest {
 
-  private static FakeNexus nexus;
-  private static FakeNexus other;
+  @RegisterExtension
+  static final FakeNexus nexus = FakeNexus.acceptingTokens();
+  @RegisterExtension
+  static final FakeNexus other = FakeNexus.acceptingTokens();
 
   private final Shell shell = Shell.real();
 
@@ -44,22 +45,9 @@ class ContextsTest {
   private Path config;
   private Path tokens;
 
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus(true);
-    other = new FakeNexus(true);
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-    other.close();
-  }
-
   @BeforeEach
   void prepare() throws Exception {
     for (FakeNexus each : new FakeNexus[]{nexus, other}) {
-      each.reset();
       each.answer(Routes.LOGIN, 200,
           "{'token':'t0k3n','spiffeId':'spiffe://spike.ist/ann','expires':'2999-01-01T00:00:00Z'}")
           .answer(Routes.WHOAMI, 200,
@@ -205,7 +193,7 @@ class ContextsTest {
   void aContextCanUseSvidFilesInsteadOfALogin() throws Exception {
     login(nexus, "");
     try (
-        FakeNexus mutual = new FakeNexus().answer(Routes.WHOAMI, 200,
+        FakeNexus mutual = FakeNexus.started().answer(Routes.WHOAMI, 200,
             "{'spiffeId':'x','method':'certificate','roles':[]}");
         SvidSource source = FakeNexus.AUTHORITY.svidSource(SpiffeId.parse("spiffe://spike.ist/web"))) {
       Identity svid = source.current();

@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code secret get -f dotenv}, read back by the real libraries. */
@@ -39,27 +40,28 @@ class DotenvOutputIT {
       ":-",
       "(", "#", " ", "\t", "\n", "\r", "=", "K=", ";", "ä", "\u0085", "\u00a0", "\u2028", "\ufeff", "\u001c", "\f");
 
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
   @TempDir
   private Path directory = Path.of("");
 
   @Test
   void ordinaryValuesRoundTripAndOthersAreRefusedByKey() throws Exception {
-    try (FakeNexus nexus = new FakeNexus().keepingSecrets()) {
-      Shell shell = Shell.connectedTo(nexus.address());
-      shell.directory = directory;
-      for (String value : ORDINARY) {
-        shell.run("secret", "put", "a", "--literal", "K=" + value);
-        assertThat(shell.run("secret get a -f dotenv -o .env").err()).as(value).isEmpty();
-        assertThat(shell.run("secret put b --env-file .env").err()).as(value).isEmpty();
-        assertThat(shell.run("secret get b K --raw").out()).isEqualTo(value);
-      }
-      for (String value : List.of("canary${HOME}", "canary'\"#")) {
-        shell.run("secret", "put", "a", "FINE=1", "K=" + value);
-        Result refused = shell.run("secret get a -f dotenv");
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(refused.out()).isEmpty();
-        assertThat(refused.err()).startsWith("Error: the value of 'K' in a has quotes").doesNotContain("canary");
-      }
+    nexus.keepingSecrets();
+    Shell shell = nexus.shell();
+    shell.directory = directory;
+    for (String value : ORDINARY) {
+      shell.run("secret", "put", "a", "--literal", "K=" + value);
+      assertThat(shell.run("secret get a -f dotenv -o .env").err()).as(value).isEmpty();
+      assertThat(shell.run("secret put b --env-file .env").err()).as(value).isEmpty();
+      assertThat(shell.run("secret get b K --raw").out()).isEqualTo(value);
+    }
+    for (String value : List.of("canary${HOME}", "canary'\"#")) {
+      shell.run("secret", "put", "a", "FINE=1", "K=" + value);
+      Result refused = shell.run("secret get a -f dotenv");
+      assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+      assertThat(refused.out()).isEmpty();
+      assertThat(refused.err()).startsWith("Error: the value of 'K' in a has quotes").doesNotContain("canary");
     }
   }
 

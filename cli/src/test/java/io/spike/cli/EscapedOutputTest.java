@@ -10,6 +10,7 @@ import io.spike.cli.output.Renderer;
 import io.spike.cli.output.ShellWord;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -19,32 +20,32 @@ class EscapedOutputTest {
   private static final String HOSTILE = "y\033[2K\nFORGED" + Character.toString(0x202e) + Character.toString(0x9b);
   private static final String ESCAPED = "y\\u001b[2K\\nFORGED\\u202e\\u009b";
 
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
+
   private static Object parsed(String yaml) {
     return new Load(LoadSettings.builder().build()).loadFromString(yaml);
   }
 
   @Test
   void auditRecordsAreEscapedInTablesAndCsvAndExactInJsonAndYaml() throws Exception {
-    try (FakeNexus nexus = new FakeNexus()) {
-      nexus.answer("/v1/audit/query", 200, "{'records':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
-          + "'last':'2026-01-02T03:04:06Z','count':1,'tenant':'','actor':'spiffe://a/b','operation':'secret list',"
-          + "'path':'" + ESCAPED + "','version':0,'policy':'','outcome':'','node':'n','request':'r','address':''}],"
-          + "'next':''}");
-      Shell shell = Shell.connectedTo(nexus.address());
-      assertThat(shell.run("audit query").out()).hasLineCount(2).contains(ESCAPED);
-      assertThat(shell.run("audit query --csv").out()).hasLineCount(2).contains(ESCAPED).endsWith("\r\n");
-      assertThat(parsed(shell.run("audit query -f json").out()).toString()).contains(HOSTILE);
-      assertThat(parsed(shell.run("audit query -f yaml").out()).toString()).contains(HOSTILE);
-    }
+    nexus.answer("/v1/audit/query", 200, "{'records':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
+        + "'last':'2026-01-02T03:04:06Z','count':1,'tenant':'','actor':'spiffe://a/b','operation':'secret list',"
+        + "'path':'" + ESCAPED + "','version':0,'policy':'','outcome':'','node':'n','request':'r','address':''}],"
+        + "'next':''}");
+    Shell shell = nexus.shell();
+    assertThat(shell.run("audit query").out()).hasLineCount(2).contains(ESCAPED);
+    assertThat(shell.run("audit query --csv").out()).hasLineCount(2).contains(ESCAPED).endsWith("\r\n");
+    assertThat(parsed(shell.run("audit query -f json").out()).toString()).contains(HOSTILE);
+    assertThat(parsed(shell.run("audit query -f yaml").out()).toString()).contains(HOSTILE);
   }
 
   @Test
   void secretValuesStayExactWhileTheirKeysAreEscaped() throws Exception {
-    try (FakeNexus nexus = new FakeNexus().keepingSecrets()) {
-      Shell shell = Shell.connectedTo(nexus.address());
-      shell.run("secret", "put", "a", "k" + Character.toString(0x202e) + "=" + HOSTILE);
-      assertThat(shell.run("secret get a").out()).isEqualTo("k\\u202e: " + HOSTILE + "\n");
-    }
+    nexus.keepingSecrets();
+    Shell shell = nexus.shell();
+    shell.run("secret", "put", "a", "k" + Character.toString(0x202e) + "=" + HOSTILE);
+    assertThat(shell.run("secret get a").out()).isEqualTo("k\\u202e: " + HOSTILE + "\n");
   }
 
   @Test
@@ -91,9 +92,8 @@ class EscapedOutputTest {
 
   @Test
   void suggestedCommandsQuoteTheRequestId() throws Exception {
-    try (FakeNexus nexus = new FakeNexus().answer("/v1/secrets/write", 401, "{'err':'access_unauthorized'}")) {
-      assertThat(Shell.connectedTo(nexus.address()).run("secret", "put", "a", "k=v", "--request-id", "a; id").err())
-          .contains("spike why 'a; id'");
-    }
+    nexus.answer("/v1/secrets/write", 401, "{'err':'access_unauthorized'}");
+    assertThat(nexus.shell().run("secret", "put", "a", "k=v", "--request-id", "a; id").err())
+        .contains("spike why 'a; id'");
   }
 }

@@ -28,9 +28,21 @@ import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A server with a Nexus identity that answers each route as the test says, and notes what it is asked. */
-final class FakeNexus implements AutoCloseable {
+/**
+ * A server with a Nexus identity that returns stubbed responses and records its requests.
+ *
+ * <p>Register it with {@code @RegisterExtension}. In a static field, one server serves the class and is reset before
+ * each test. In an instance field, each test gets its own server, which it may stop.
+ */
+final class FakeNexus
+    implements AutoCloseable, BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
   static final DevAuthority AUTHORITY = DevAuthority.create("spike.ist", Duration.ofHours(1));
   static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
@@ -46,26 +58,75 @@ final class FakeNexus implements AutoCloseable {
   final List<String> types = new CopyOnWriteArrayList<>();
   final List<String> modes = new CopyOnWriteArrayList<>();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
-  /** Stored forms by path, where it keeps secrets. */
+  /** Encoded values by path, used after {@link #keepingSecrets}. */
   private final Map<String, byte[]> kept = new ConcurrentHashMap<>();
   private volatile boolean keeping;
   private volatile Consumer<String> observer = _ -> {};
-  private final SvidSource source = AUTHORITY.svidSource(NEXUS);
-  private final MtlsServer server;
+  private final boolean acceptsTokens;
+  private boolean sharedByClass;
+  private @Nullable SvidSource identity;
+  private @Nullable MtlsServer server;
+  private volatile int port;
 
-  FakeNexus() throws IOException {
+  FakeNexus() {
     this(false);
   }
 
-  FakeNexus(boolean acceptsTokens) throws IOException {
-    MtlsServer.Settings settings = MtlsServer.Settings
-        .of("fake", new InetSocketAddress("127.0.0.1", 0), source, _ -> true,
-            MAX_BODY)
-        .withGracePeriod(Duration.ofMillis(100));
-    server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new Answering());
+  private FakeNexus(boolean acceptsTokens) {
+    this.acceptsTokens = acceptsTokens;
   }
 
-  /** From now on {@code target} (path and query, perhaps with a body behind a space) is answered so; {@code '} in the body stands for a double quote. */
+  /** A server that also accepts clients without a certificate, as a token listener does. */
+  static FakeNexus acceptingTokens() {
+    return new FakeNexus(true);
+  }
+
+  /** Starts an additional server inside a test, which closes it. */
+  static FakeNexus started() throws IOException {
+    FakeNexus nexus = new FakeNexus();
+    nexus.start();
+    return nexus;
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) throws IOException {
+    sharedByClass = true;
+    start();
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) throws IOException {
+    if (sharedByClass) {
+      reset();
+    } else {
+      start();
+    }
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    if (!sharedByClass)
+      close();
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    close();
+  }
+
+  private void start() throws IOException {
+    identity = AUTHORITY.svidSource(NEXUS);
+    MtlsServer.Settings settings = MtlsServer.Settings
+        .of("fake", new InetSocketAddress("127.0.0.1", 0), identity, _ -> true, MAX_BODY)
+        .withGracePeriod(Duration.ofMillis(100));
+    server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new Answering());
+    port = server.port();
+  }
+
+  /**
+   * Stubs the response to {@code target}: a path and query, optionally followed by a space and the request body. In both
+   * bodies, {@code '} stands for a double quote.
+   */
   FakeNexus answer(String target, int status, String body, String... headers) {
     Map<String, String> map = headers.length == 0 ? Map.of() : Map.of(headers[0], headers[1]);
     answers.put(target, new Answer(status, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8), map));
@@ -77,7 +138,7 @@ final class FakeNexus implements AutoCloseable {
     return this;
   }
 
-  /** From now on what is written can be read, and nothing else is asked. */
+  /** Serves secret writes and reads from memory, in place of all stubs and without recording them. */
   FakeNexus keepingSecrets() {
     keeping = true;
     return this;
@@ -99,7 +160,9 @@ final class FakeNexus implements AutoCloseable {
     observer = listener;
   }
 
-  void reset() {
+  private void reset() {
+    keeping = false;
+    kept.clear();
     observer = _ -> {};
     answers.clear();
     requests.clear();
@@ -110,13 +173,20 @@ final class FakeNexus implements AutoCloseable {
   }
 
   URI address() {
-    return URI.create("https://127.0.0.1:" + server.port());
+    return URI.create("https://127.0.0.1:" + port);
+  }
+
+  /** A new shell whose commands connect to this server. It can be created before the server starts. */
+  Shell shell() {
+    return Shell.connectedTo(this::address);
   }
 
   @Override
   public void close() {
-    server.close();
-    source.close();
+    if (server != null)
+      server.close();
+    if (identity != null)
+      identity.close();
   }
 
   private final class Answering extends Handler.Abstract {

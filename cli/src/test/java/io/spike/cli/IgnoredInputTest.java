@@ -12,18 +12,21 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parser;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Command-line input is honoured or rejected, never dropped. */
 class IgnoredInputTest {
 
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
+
   @Test
   void repeatedVersionFlagsAllReachTheServer() throws Exception {
-    try (FakeNexus nexus = new FakeNexus().answer("/v1/secrets/destroy", 200, "{'currentVersion':0}")) {
-      assertThat(Shell.connectedTo(nexus.address()).run("secret destroy a -v 1 -v 2,3").out()).isEqualTo("OK\n");
-      assertThat(nexus.requests).containsExactly("/v1/secrets/destroy {'path':'a','versions':[1,2,3]}");
-    }
+    nexus.answer("/v1/secrets/destroy", 200, "{'currentVersion':0}");
+    assertThat(nexus.shell().run("secret destroy a -v 1 -v 2,3").out()).isEqualTo("OK\n");
+    assertThat(nexus.requests).containsExactly("/v1/secrets/destroy {'path':'a','versions':[1,2,3]}");
   }
 
   @Test

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@code spike operator import}: what is asked of the source, what is sent here, and what the report says of the rest. */
 class ImportCommandTest {
@@ -25,27 +23,15 @@ class ImportCommandTest {
   private static final String NOT_FOUND = "{'err':'api_not_found'}";
   private static final String TAIL = ",'secretCreatedTime':'2026-01-01T00:00:00Z','maxVersions':10,'dryRun':";
 
-  private static FakeNexus source;
-  private static FakeNexus here;
+  @RegisterExtension
+  static final FakeNexus source = new FakeNexus();
+  @RegisterExtension
+  static final FakeNexus here = new FakeNexus();
 
   private Shell shell;
 
-  @BeforeAll
-  static void start() throws IOException {
-    source = new FakeNexus();
-    here = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    source.close();
-    here.close();
-  }
-
   @BeforeEach
-  void fresh() {
-    source.reset();
-    here.reset();
+  void setUp() {
     shell = Shell.between(here.address());
     source.answer(LIST, 200, "{'keys':[]}").answer(POLICIES, 200, "{'policies':[]}");
     here.answer(METADATA, 404, NOT_FOUND).answer(POLICIES, 200, "{'policies':[]}")

@@ -11,10 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Recovery files are SPIKE's, byte for byte (spike-go.md 9.2 and appendix C). */
@@ -26,27 +25,16 @@ class OperatorCommandsTest {
   private static final String ROTATE = "/v1/operator/rotate";
   private static final String UNSEAL = "/v1/operator/unseal";
 
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
-  private Shell shell;
+  private final Shell shell = nexus.shell();
 
   @TempDir
   Path directory;
 
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
-
   @BeforeEach
-  void fresh() {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
+  void setUp() {
     shell.directory = directory;
   }
 

@@ -5,14 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,25 +23,10 @@ class OperatorLogTest {
       + "'generation':1,'previous':6,'ordinal':0,'count':1,'size':283,'leaf':'00112233445566778899','stream':'aa',"
       + "'actorId':'bb','request':'cc','parts':[{'part':2,'size':64,'commitment':'dd','kept':true}]}";
 
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
-  private Shell shell;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
-
-  @BeforeEach
-  void fresh() {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
-  }
+  private final Shell shell = nexus.shell();
 
   @Test
   void anEntryIsALineForPeopleOrForPrograms() {

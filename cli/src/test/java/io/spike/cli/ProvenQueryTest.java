@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code spike audit query --prove}, from the answers of a node to both verifiers. */
@@ -29,16 +30,15 @@ class ProvenQueryTest {
 
   @TempDir
   private Path directory;
-  private FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
   private Bundles log;
-  private Shell shell;
+  private final Shell shell = nexus.shell();
   private String file = "";
 
   @BeforeEach
   void start() throws IOException {
-    nexus = new FakeNexus();
     log = Bundles.in(directory.resolve("store"));
-    shell = Shell.connectedTo(nexus.address());
     file = directory.resolve("answer.json").toString();
     nexus.answer("/v1/audit/key", 200, log.key());
   }
@@ -46,7 +46,6 @@ class ProvenQueryTest {
   @AfterEach
   void stop() {
     log.close();
-    nexus.close();
   }
 
   private static String page(String records, String next, long first, long last) {

@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -47,25 +45,10 @@ class SecretCommandsTest {
       + "{'version':1,'state':'deleted','restorable':true,'createdTime':'2026-01-02T03:04:05.6Z',"
       + "'endedTime':'2026-01-02T03:05:00Z','writtenBy':'spiffe://a/b','keys':['k','x y']}]}";
 
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
-  private Shell shell;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
-
-  @BeforeEach
-  void fresh() {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
-  }
+  private final Shell shell = nexus.shell();
 
   static Stream<Arguments> outputs() {
     String rule = "-".repeat(50);
@@ -434,7 +417,7 @@ class SecretCommandsTest {
 
   @Test
   void aNodeThatIsGoneIsNamed() throws IOException {
-    FakeNexus gone = new FakeNexus();
+    FakeNexus gone = FakeNexus.started();
     URI address = gone.address();
     gone.close();
     Result result = Shell.connectedTo(address).run("secret list --timeout 200ms");

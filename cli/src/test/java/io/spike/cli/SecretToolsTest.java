@@ -11,10 +11,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,23 +30,12 @@ class SecretToolsTest {
   private static final String DENIED = "{'err':'access_unauthorized'}";
   private static final String BOUND = "{'type':'workload','spiffeId':'spiffe://a/b'}";
 
-  private static FakeNexus nexus;
-  private Shell shell;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
+  private final Shell shell = nexus.shell();
 
   @BeforeEach
-  void reset() {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
+  void setUp() {
     String written = "{'version':9,'lostKeys':[],'neighbours':[]}";
     nexus.answer(READ_METADATA, 404, NOT_FOUND).answer(READ, 404, NOT_FOUND).answer(WRITE, 200, written)
         .answer(Routes.SECRETS_WRITE, 200, written).answer(WRITE_METADATA, 200, "{'warnings':[]}")

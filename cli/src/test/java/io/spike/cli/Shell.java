@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /** Runs {@code spike} in this JVM, as a shell would: arguments, environment and standard input in, two streams out. */
 final class Shell {
@@ -72,9 +73,13 @@ final class Shell {
 
   /** Every client goes to {@code address}, under a superuser's identity that needs no Workload API. */
   static Shell connectedTo(URI address) {
+    return connectedTo(() -> address);
+  }
+
+  static Shell connectedTo(Supplier<URI> address) {
     return new Shell((_, _) -> {
       try (SvidSource source = FakeNexus.AUTHORITY.svidSource(PILOT)) {
-        return SpikeClient.open(ClientSettings.of(List.of(address), source.current(), FakeNexus.NEXUS::equals));
+        return SpikeClient.open(ClientSettings.of(List.of(address.get()), source.current(), FakeNexus.NEXUS::equals));
       }
     });
   }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,9 @@ class SopsFileTest {
       """.formatted(VALUE, VALUE);
   private static final String YAML = "pw: %s\nsops:\n    mac: %s\n    version: 3.9.0\n".formatted(VALUE, VALUE);
 
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
+
   @ParameterizedTest
   @ValueSource(strings = {"secret put a --env-file -", "secret patch a --env-file -", "secret put a --json -",
       "secret put a -", "apply -f -", "policy apply -f -"})
@@ -49,20 +53,18 @@ class SopsFileTest {
 
   @Test
   void encryptedFileCanBeStoredAsAValueAndCopied(@TempDir Path directory) throws IOException {
-    try (FakeNexus nexus = new FakeNexus()) {
-      nexus.answer(Routes.SECRETS_WRITE, 200, "{'version':1,'lostKeys':[],'neighbours':[]}");
-      Shell shell = Shell.connectedTo(nexus.address());
-      shell.directory = directory;
-      Files.writeString(directory.resolve("f.enc.json"), JSON);
-      assertThat(shell.run("secret put a file=@f.enc.json").out()).isEqualTo("OK\n");
+    nexus.answer(Routes.SECRETS_WRITE, 200, "{'version':1,'lostKeys':[],'neighbours':[]}");
+    Shell shell = nexus.shell();
+    shell.directory = directory;
+    Files.writeString(directory.resolve("f.enc.json"), JSON);
+    assertThat(shell.run("secret put a file=@f.enc.json").out()).isEqualTo("OK\n");
 
-      for (String stored : List.of(JSON, YAML, DOTENV)) {
-        String escaped = stored.replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t");
-        shell.input = ("{\"file\": \"" + escaped + "\", \"sops\": \"3.9\"}").getBytes(UTF_8);
-        assertThat(shell.run("secret put b -").out()).isEqualTo("OK\n");
-        shell.input = ("FILE='" + stored + "'\n").getBytes(UTF_8);
-        assertThat(shell.run("secret put b --env-file -").out()).isEqualTo("OK\n");
-      }
+    for (String stored : List.of(JSON, YAML, DOTENV)) {
+      String escaped = stored.replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t");
+      shell.input = ("{\"file\": \"" + escaped + "\", \"sops\": \"3.9\"}").getBytes(UTF_8);
+      assertThat(shell.run("secret put b -").out()).isEqualTo("OK\n");
+      shell.input = ("FILE='" + stored + "'\n").getBytes(UTF_8);
+      assertThat(shell.run("secret put b --env-file -").out()).isEqualTo("OK\n");
     }
   }
 }

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,21 +19,12 @@ class StatusTest {
       + "'keepers':[{'name':'keeper-1','address':'https://127.0.0.1:8443','state':'holds-shard'}],"
       + "'position':'1.42','leader':'nexus-1','term':3}";
 
-  private static FakeNexus nexus;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
   private static Result status(String flags, String answer) {
     nexus.answer(ROUTE, 200, answer);
-    return Shell.connectedTo(nexus.address()).run("status" + flags);
+    return nexus.shell().run("status" + flags);
   }
 
   @Test

@@ -9,10 +9,9 @@ import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,26 +25,15 @@ class TenantCommandsTest {
 
   private static final String DENIED = "{'allowed':false,'reason':'no policy allows read','policy':null,'near':[]}";
 
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
   @TempDir
   private Path directory;
-  private Shell shell;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
+  private final Shell shell = nexus.shell();
 
   @BeforeEach
-  void fresh() {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
+  void setUp() {
     shell.directory = directory;
   }
 

@@ -9,10 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tenants that go back, and move. */
@@ -31,26 +30,15 @@ class TenantMoveCommandsTest {
       + "'2026-01-02T03:04:05.6Z','file':'00','number':0,'last':true,'versions':4,'versionsThere':1,'policies':2,"
       + "'policiesThere':0,'notCarried':[]}";
 
-  private static FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
 
   @TempDir
   private Path directory;
-  private Shell shell;
-
-  @BeforeAll
-  static void start() throws IOException {
-    nexus = new FakeNexus();
-  }
-
-  @AfterAll
-  static void stop() {
-    nexus.close();
-  }
+  private final Shell shell = nexus.shell();
 
   @BeforeEach
-  void fresh() {
-    nexus.reset();
-    shell = Shell.connectedTo(nexus.address());
+  void setUp() {
     shell.directory = directory;
   }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person sees of {@code spike}, run as a process on a terminal. */
@@ -44,61 +45,55 @@ class TerminalTest {
       sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
       """;
 
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
   @TempDir
   private Path directory = Path.of("");
 
   @Test
   void aRecoveryShardIsAskedForAndNotShownAsItIsTyped() throws Exception {
-    try (FakeNexus nexus = new FakeNexus()) {
-      nexus.answer("/v1/operator/restore", 200, "{'collected':1,'remaining':1,'restored':false}");
-      String shown = typed(nexus, RESTORER, "Enter recovery shard: ", "spike:2:" + "ab".repeat(32) + "\n", ExitCode.OK,
-          "operator", "restore");
+    nexus.answer("/v1/operator/restore", 200, "{'collected':1,'remaining':1,'restored':false}");
+    String shown = typed(RESTORER, "Enter recovery shard: ", "spike:2:" + "ab".repeat(32) + "\n", ExitCode.OK,
+        "operator", "restore");
 
-      assertThat(shown).contains("Enter recovery shard: ", "Shards collected:  1").doesNotContain("spike:2", "abab");
-      String numbers = String.join(",", Collections.nCopies(32, "171"));
-      assertThat(nexus.requests).containsExactly("/v1/operator/restore {'id':2,'shard':[" + numbers + "]}");
-    }
+    assertThat(shown).contains("Enter recovery shard: ", "Shards collected:  1").doesNotContain("spike:2", "abab");
+    String numbers = String.join(",", Collections.nCopies(32, "171"));
+    assertThat(nexus.requests).containsExactly("/v1/operator/restore {'id':2,'shard':[" + numbers + "]}");
   }
 
   @Test
   void aValueIsNotShownAsItIsTypedAndOneMoreEnterIsNoPartOfIt() throws Exception {
-    try (FakeNexus nexus = new FakeNexus()) {
-      nexus.answer("/v1/secrets/write", 200, "{'version':1,'lostKeys':[],'missingKeys':[],'neighbours':[]}");
-      for (String text : List.of("p\u00e4ss w\u00f6rt\n\n", "two\nlines\n")) {
-        String shown = typed(nexus, SUPERUSER, "Value of 'k'", text + CTRL_D, ExitCode.OK, "secret", "put", "a/b",
-            "k=-");
-        assertThat(shown).contains("OK").doesNotContain("w\u00f6rt", "lines");
-      }
-      assertThat(nexus.requests).hasSize(2);
-      assertThat(nexus.requests.getFirst()).contains("'k':'p\u00e4ss w\u00f6rt'");
-      assertThat(nexus.requests.getLast()).contains("'k':'two\\nlines\\n'");
+    nexus.answer("/v1/secrets/write", 200, "{'version':1,'lostKeys':[],'missingKeys':[],'neighbours':[]}");
+    for (String text : List.of("p\u00e4ss w\u00f6rt\n\n", "two\nlines\n")) {
+      String shown = typed(SUPERUSER, "Value of 'k'", text + CTRL_D, ExitCode.OK, "secret", "put", "a/b",
+          "k=-");
+      assertThat(shown).contains("OK").doesNotContain("w\u00f6rt", "lines");
     }
+    assertThat(nexus.requests).hasSize(2);
+    assertThat(nexus.requests.getFirst()).contains("'k':'p\u00e4ss w\u00f6rt'");
+    assertThat(nexus.requests.getLast()).contains("'k':'two\\nlines\\n'");
   }
 
   @Test
   void aKeyToImportIsAskedForAndNotShownAsItIsTyped() throws Exception {
-    try (FakeNexus nexus = new FakeNexus()) {
-      nexus.answer("/v1/keys/cipher/import", 200, "{'imported':true}");
-      String shown = typed(nexus, SUPERUSER, "Key or shards", "ab".repeat(32) + "\n" + CTRL_D, ExitCode.OK, "operator",
-          "import-cipher-key");
-      assertThat(shown).contains("The key is imported.").doesNotContain("abab");
-    }
+    nexus.answer("/v1/keys/cipher/import", 200, "{'imported':true}");
+    String shown = typed(SUPERUSER, "Key or shards", "ab".repeat(32) + "\n" + CTRL_D, ExitCode.OK, "operator",
+        "import-cipher-key");
+    assertThat(shown).contains("The key is imported.").doesNotContain("abab");
   }
 
   @Test
   void aLineThatTheTerminalCutsIsRefused() throws Exception {
-    try (FakeNexus nexus = new FakeNexus()) {
-      assertThat(
-          typed(nexus, SUPERUSER, "Value of 'k'", "x".repeat(5000) + "\n" + CTRL_D, ExitCode.USAGE, "secret", "put",
-              "a/b", "k=-"))
-          .contains("the terminal truncates lines at 4095 bytes; read the input from a file or a pipe")
-          .doesNotContain("xx");
-      assertThat(nexus.requests).isEmpty();
-    }
+    assertThat(
+        typed(SUPERUSER, "Value of 'k'", "x".repeat(5000) + "\n" + CTRL_D, ExitCode.USAGE, "secret", "put",
+            "a/b", "k=-"))
+        .contains("the terminal truncates lines at 4095 bytes; read the input from a file or a pipe")
+        .doesNotContain("xx");
+    assertThat(nexus.requests).isEmpty();
   }
 
   /** What the terminal showed. */
-  private String typed(FakeNexus nexus, SpiffeId who, String prompt, String text, int exitCode, String... words)
+  private String typed(SpiffeId who, String prompt, String text, int exitCode, String... words)
       throws Exception {
     List<String> command = new ArrayList<>(List.of("python3", "-c", TYPIST, prompt, text,
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",

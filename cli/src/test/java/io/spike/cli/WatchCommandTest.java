@@ -5,12 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.spike.cli.Shell.Result;
 import io.spike.cli.line.ExitCode;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,19 +20,9 @@ class WatchCommandTest {
       + "'kind':'SecretDeleted','path':'app/db','versions':[1,2]}\n{'position':'1.9','time':'2026-01-02T03:04:06Z',"
       + "'kind':'PolicyWritten','tenant':'acme','policy':'readers','versions':[3]}\n";
 
-  private FakeNexus nexus;
-  private Shell shell;
-
-  @BeforeEach
-  void start() throws IOException {
-    nexus = new FakeNexus();
-    shell = Shell.connectedTo(nexus.address());
-  }
-
-  @AfterEach
-  void stop() {
-    nexus.close();
-  }
+  @RegisterExtension
+  final FakeNexus nexus = new FakeNexus();
+  private final Shell shell = nexus.shell();
 
   @Test
   void aChangeIsALineForPeopleOrForPrograms() {

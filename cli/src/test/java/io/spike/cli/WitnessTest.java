@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Heads of the log that an outside witness signs: asked for, accepted, and required. */
@@ -26,24 +27,22 @@ class WitnessTest {
 
   @TempDir
   private Path directory;
-  private FakeNexus nexus;
+  @RegisterExtension
+  static final FakeNexus nexus = new FakeNexus();
   private FakeWitness witness;
   private Bundles log;
-  private Shell shell;
+  private final Shell shell = nexus.shell();
 
   @BeforeEach
   void start() throws Exception {
-    nexus = new FakeNexus();
     witness = new FakeWitness();
     log = Bundles.in(directory.resolve("store"));
-    shell = Shell.connectedTo(nexus.address());
   }
 
   @AfterEach
   void stop() {
     log.close();
     witness.close();
-    nexus.close();
   }
 
   private Result signed(String command) {

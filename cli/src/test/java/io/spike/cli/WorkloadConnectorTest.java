@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole way a user's command goes: socket, identity, cluster. */
@@ -30,13 +31,14 @@ class WorkloadConnectorTest {
   @TempDir
   private Path directory;
 
-  private FakeNexus nexus;
+  @RegisterExtension
+  final FakeNexus nexus = new FakeNexus();
   private DevWorkloadApi workloadApi;
   private String endpoint;
 
   @BeforeEach
   void start() throws IOException {
-    nexus = new FakeNexus().answer("/v1/secrets/names", 200, "{'names':[{'path':'a'}],'next':''}");
+    nexus.answer("/v1/secrets/names", 200, "{'names':[{'path':'a'}],'next':''}");
     workloadApi = DevWorkloadApi.start(FakeNexus.AUTHORITY, true);
     Path socket = directory.resolve("w.sock");
     endpoint = workloadApi.listen(socket, Registrations.everyone(PILOT)).endpoint();
@@ -46,7 +48,6 @@ class WorkloadConnectorTest {
   @AfterEach
   void stop() throws Exception {
     workloadApi.close();
-    nexus.close();
   }
 
   private void writeDevFile(long pid) throws IOException {
@@ -94,7 +95,7 @@ class WorkloadConnectorTest {
     String told = "{'position':'1.7'}\n";
     nexus.answer("/v1/watch", 200, told).answer("/v1/watch?from=1.7",
         200, told);
-    try (FakeNexus next = new FakeNexus().answer("/v1/watch?from=1.7", 410, "{}")) {
+    try (FakeNexus next = FakeNexus.started().answer("/v1/watch?from=1.7", 410, "{}")) {
       shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
       shell.environment.put("SPIKE_ADDR", nexus.address() + "," + next.address());
       FutureTask<Result> watch = new FutureTask<>(() -> shell.run("watch"));
@@ -126,7 +127,7 @@ class WorkloadConnectorTest {
   void aCommandGoesOnReadingInItsOwnZone() throws Exception {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_ADDR", nexus.address().toString());
-    try (FakeNexus near = new FakeNexus().answer("/v1/secrets/names", 200, "{'names':[{'path':'b'}],'next':''}")) {
+    try (FakeNexus near = FakeNexus.started().answer("/v1/secrets/names", 200, "{'names':[{'path':'b'}],'next':''}")) {
       nexus.answer("/v1/secrets/names", 200, "{'names':[{'path':'a'}],'next':'a'}", "X-Spike-Members",
           nexus.address() + ";zone=west," + near.address() + ";zone=east");
       shell.environment.put("SPIKE_ZONE", "east");
