@@ -45,7 +45,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void checkpointAndKeyArePrintedAsTheNodeHasThem() {
+  void checkpointAndKeyArePrintedUnchanged() {
     String checkpoint = log.bundle(SECRET).checkpoint();
     nexus.answer("/v1/audit/checkpoint", 200, checkpoint).answer("/v1/audit/key", 200, log.key() + "\n");
 
@@ -54,7 +54,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void theCertificateOfAnErasedTenantIsItsOwnersAloneAndLeavesNothingBesideIt() throws IOException {
+  void erasureCertificateIsOwnerOnlyAndLeavesNoTempFile() throws IOException {
     nexus.answer("/v1/tenants?action=erase", 200, "{'tenants':[{'name':'acme','number':3,'state':'erased','createdAt':"
         + "'2026-01-02T03:04:05Z','class':'','labels':{},'limits':{},'closedToOperator':false,'certificate':4}]}")
         .answer("/v1/audit/prove", 200, log.json(SECRET));
@@ -68,7 +68,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void whatIsProvenOnlineIsVerifiedOffline() throws IOException {
+  void proofVerifiesOffline() throws IOException {
     nexus.answer("/v1/audit/prove", 200, log.json(SECRET));
     Path bundle = directory.resolve("bundle.json");
     assertThat(online("audit prove 4 -o " + bundle)).isEqualTo(new Result(ExitCode.OK, "", ""));
@@ -94,7 +94,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void aProofWithoutActorAndPathIsWrittenAndReported() {
+  void proofWithoutDetailsIsWrittenAsIncomplete() {
     nexus.answer("/v1/audit/prove", 200, log.json(SECRET).replaceFirst("\"parts\":\\[.*?]", "\"parts\":[]"));
     Result result = online("audit prove 4");
     assertThat(result.out()).contains("\"inclusion\"");
@@ -103,7 +103,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void aBundleThatProvesNothingEndsWithEightAndOneSentence() throws IOException {
+  void verifyRejectsForgedBundle() throws IOException {
     Path forged = file("forged.json", log.json(SECRET).replace("\"path\":\"db/creds\"", "\"path\":\"db/other\""));
     assertThat(offline.run("audit verify " + forged + " --log-key " + log.key())).isEqualTo(new Result(
         ExitCode.VERIFICATION_FAILED, "",
@@ -120,7 +120,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void aLogThatOnlyGrewIsConsistentAndItsNewestHeadCanBeKept() throws IOException {
+  void consistencyAcceptsGrownLogAndPrintsCheckpoint() throws IOException {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
     assertThat(consistency(first, log.consistency(6))).isEqualTo(new Result(ExitCode.OK, newest,
@@ -131,7 +131,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void aLogThatWasCutBackOrForkedEndsWithEight() throws IOException {
+  void consistencyRejectsTruncatedOrForkedLog() throws IOException {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
     assertThat(consistency(newest, answer(first)))
@@ -152,7 +152,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void aHeadThatTheLogDidNotSignEndsWithEightWhereverItComesFrom() throws IOException {
+  void consistencyRejectsForgedCheckpoint() throws IOException {
     String newest = log.checkpoints().getLast();
     String forged = newest.replace("\n8\n", "\n9\n");
     nexus.requests.clear();
@@ -165,7 +165,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void withoutAnOlderHeadNothingIsAskedFor() throws IOException {
+  void consistencyValidatesInputBeforeConnecting() throws IOException {
     assertThat(offline.run("audit consistency /no/such")).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: 'spike audit consistency' requires --log-key KEY or --log-key @FILE.\n"));
     assertThat(offline.run("audit consistency /no/such --log-key " + log.key())).isEqualTo(
@@ -178,14 +178,14 @@ class AuditCommandsTest {
   }
 
   @Test
-  void charactersThatDrawLinesArePrintedEscaped() throws IOException {
+  void verifyEscapesLineSeparators() throws IOException {
     Path bundle = file("odd.json", log.json(SECRET + 1));
     assertThat(offline.run("audit verify " + bundle + " --log-key " + log.key()).out())
         .contains("Path       über/<&>\\u2028\"\\\n");
   }
 
   @Test
-  void aMistakeIsOneSentenceThatNamesIt() throws IOException {
+  void verifyAndProveReportInvalidInput() throws IOException {
     Path bundle = file("bundle", log.json(SECRET));
     assertThat(offline.run("audit verify " + bundle)).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: 'spike audit verify' requires --log-key KEY or --log-key @FILE.\n"));

@@ -64,7 +64,7 @@ class AuditExportTest {
   }
 
   @Test
-  void aFileHasEachEntryOnceAndTheNextRunGoesOn() throws IOException {
+  void fileExportResumesWithoutDuplicates() throws IOException {
     Path file = directory.resolve("audit.jsonl");
     assertThat(export(file.toString())).isEqualTo(new Result(ExitCode.OK, "", ""));
     assertThat(Files.readAllLines(file)).hasSize(3).first().asString().startsWith("{\"position\":\"1.1\"");
@@ -74,14 +74,14 @@ class AuditExportTest {
   }
 
   @Test
-  void whatFollowsALineThatWasCutOffIsALineOfItsOwn() throws IOException {
+  void exportStartsNewLineAfterTruncatedLine() throws IOException {
     Path file = Files.writeString(directory.resolve("audit.jsonl"), "{\"position\":\"1.");
     assertThat(export(file.toString()).exitCode()).isZero();
     assertThat(Files.readAllLines(file)).hasSize(4).element(1).asString().startsWith("{\"position\":\"1.1\"");
   }
 
   @Test
-  void aLogThatWentOnFromABackupIsGivenFromThereOn() throws IOException {
+  void exportResumesAfterBackupRestore() throws IOException {
     Files.writeString(directory.resolve("state"), "1.9\n");
     nexus.answer(LOG, 410, "{'err':'position_lost'}").answer(LOG + " {'from':2,'to':2,'kind':''}", 200, page(2, 2, 3))
         .answer(LOG + " {'from':3,'to':3,'kind':''}", 410, "{'err':'position_lost'}");
@@ -104,7 +104,7 @@ class AuditExportTest {
   }
 
   @Test
-  void entriesOfASealedTenantWaitInTheStateFileUntilItIsUnsealed() throws IOException {
+  void sealedTenantEntriesStayPendingUntilUnsealed() throws IOException {
     answer(1, 0, 4, entry(1, 7, true, false), entry(2, 8, true, true), entry(3, 7, true, false));
     answer(1, 1, 2, entry(1, 7, true, false));
     Path file = directory.resolve("audit.jsonl");
@@ -130,7 +130,7 @@ class AuditExportTest {
   }
 
   @Test
-  void detailsThatAreGoneAreReportedAndHoldNothingUp() throws IOException {
+  void missingDetailsAreReportedWithoutBlocking() throws IOException {
     answer(1, 0, 4, entry(1, 7, false, false), entry(2, 7, false, false),
         entry(3, 8, true, false).replace("'kind'", "'withheld':'damaged','kind'"));
     Result result = export(directory.resolve("audit.jsonl").toString());
@@ -142,7 +142,7 @@ class AuditExportTest {
   }
 
   @Test
-  void credentialsThatWouldNotBeUsedAreRejectedWithoutBeingShown() throws IOException {
+  void unusedCredentialsAreRejectedWithoutEcho() throws IOException {
     String headers = Files.writeString(directory.resolve("headers"), "\nBearer s3cret\n").toString();
     assertThat(export("https://127.0.0.1:1/", "--header-file", headers).err()).startsWith("Error: line 2 of")
         .doesNotContain("s3cret");
@@ -153,7 +153,7 @@ class AuditExportTest {
   }
 
   @Test
-  void anEndpointThatFailsGetsTheSameAgain() throws IOException {
+  void httpSinkRetriesFailedBatch() throws IOException {
     List<String> bodies = new CopyOnWriteArrayList<>();
     HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", exchange -> {
@@ -176,7 +176,7 @@ class AuditExportTest {
   }
 
   @Test
-  void aSyslogServerGetsMessagesWithTheirLengthsOverTls() throws Exception {
+  void syslogSinkSendsLengthPrefixedMessagesOverTls() throws Exception {
     Path keys = directory.resolve("keys.p12");
     Path ca = directory.resolve("ca.pem");
     keytool("-genkeypair", "-alias", "a", "-keyalg", "EC", "-dname", "CN=localhost", "-ext",
@@ -217,7 +217,7 @@ class AuditExportTest {
   }
 
   @Test
-  void tailEndsOnceNobodyReadsIt() {
+  void tailExitsWhenStdoutCloses() {
     shell.unread = true;
     assertThat(shell.run("audit tail --from 1.0")).isEqualTo(
         new Result(ExitCode.UNAVAILABLE, "", "Error: cannot write to standard output.\n"));
@@ -225,7 +225,7 @@ class AuditExportTest {
   }
 
   @Test
-  void mistakesAreNamed() {
+  void invalidArgumentsAreReported() {
     assertThat(shell.run("audit export x").err())
         .isEqualTo("Error: --state is required; give the file in which to record the last exported position.\n");
     assertThat(export("ftp://a/b").err())

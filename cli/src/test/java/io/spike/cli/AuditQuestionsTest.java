@@ -32,7 +32,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void noFurtherPageIsAskedForOnceNobodyReadsTheRecords() {
+  void queryStopsPagingWhenStdoutCloses() {
     nexus.answer(QUERY, 200,
         "{'records':[" + String.join(",", Collections.nCopies(100, record(9))) + "],'next':'n'}");
     shell.unread = true;
@@ -41,7 +41,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void recordsComePageByPageAsATableAsJsonLinesAndAsCsv() {
+  void queryPrintsAllPagesAsTableJsonAndCsv() {
     nexus.answer(QUERY, 200, "{'records':[" + record(9) + "],'next':'n'}")
         .answer(QUERY + " {'after':'n'}", 200, "{'records':[" + record(8) + "],'next':''}")
         .answer(QUERY + " {'limit':1}", 200, "{'records':[" + record(9) + "],'next':'n'}")
@@ -63,7 +63,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void aLoginStaysTextInEveryFormat() {
+  void loginIsEscapedInEveryFormat() {
     String record = record(9).replace("}", ",'login':'=idp:a,\\u001b[2J\\nb'}");
     nexus.answer(QUERY, 200, "{'records':[" + record + "],'next':'','login':'*'}").answer("/v1/audit/why", 200,
         "{'position':'1.9','time':'2026-01-02T03:04:05Z','actor':'spiffe://a/b','login':'idp:a\\nb'}");
@@ -76,14 +76,14 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void aNodeThatIgnoresTheLoginFilterHasNoMatchingRecords() {
+  void nodeIgnoringLoginFilterYieldsNoRecords() {
     nexus.answer(QUERY, 200, "{'records':[" + record(9) + "],'groups':[{'key':'all','count':2}],'next':''}");
     assertThat(shell.run("audit query --login idp:a -f json")).isEqualTo(new Result(ExitCode.OK, "", ""));
     assertThat(shell.run("audit query --login idp:a --count").out()).isEqualTo("0\n");
   }
 
   @Test
-  void countsAreAddedUpOverPages() {
+  void countsAreSummedAcrossPages() {
     nexus.answer(QUERY, 200, "{'records':[],'groups':[{'key':'all','count':4}],'next':'n'}")
         .answer(QUERY + " {'after':'n','groupBy':'all'}", 200,
             "{'records':[],'groups':[{'key':'all','count':3}],'next':''}");
@@ -96,7 +96,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void whereNothingIsFoundAPersonIsToldSo() {
+  void emptyResultPrintsHintOnTerminal() {
     shell.terminal = true;
     nexus.answer(QUERY, 200, "{'records':[],'next':''}").answer(USES, 200, "{'uses':[],'next':''}");
     assertThat(shell.run("audit query").err()).isEqualTo("spike: no matching records\n");
@@ -109,7 +109,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void whoeverExportedATenantKnowsAllOfIt() {
+  void blastRadiusIncludesExportedTenant() {
     nexus.answer(QUERY, 200, "{'records':[],'groups':[{'key':'tenant export','count':1}],'next':''}")
         .answer(USES, 200, "{'uses':[{'path':'tenants/acme/','actor':'spiffe://a/b','read':true,'exported':true,"
             + "'version':0,'count':1,'first':'2026-01-02T03:04:05.6Z','last':'2026-01-02T03:04:05.6Z','policy':'role r',"
@@ -129,7 +129,7 @@ class AuditQuestionsTest {
       "audit query --group-by actor", "audit who-read a", "audit who-can a", "audit blast-radius spiffe://a/b",
       "audit rotation-debt", "audit unused", "audit diff --from 1.1", "audit diff --from 1.1 -f json", "why r",
       "policy simulate --without p", "policy simulate --without p --format json"})
-  void anIncompleteResultSaysSoInItsOutputAndExitCode(String command) {
+  void incompleteResultIsMarkedInOutputAndExitCode(String command) {
     for (String route : List.of(QUERY, USES, "/v1/audit/who-can", "/v1/audit/unused", "/v1/audit/diff",
         "/v1/acl/simulate")) {
       nexus.answer(route, 200, "{'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
@@ -150,7 +150,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void aValueInAnotherVersionIsExplained() {
+  void rotationDebtExplainsCarriedOverValues() {
     nexus.answer(USES + " {'ignoreKeys':['user','host']}", 200, """
         {'uses':[{'path':'a','version':1,'state':'current','carried':{'version':2,'keyCount':1,'keys':['password']}},
           {'path':'b','version':1,'state':'current','carried':{'version':3,'keyCount':2}},
@@ -161,7 +161,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void positionsAreAcceptedAsPrintedUnlessTheyAreOfAnotherLog() {
+  void positionsFromAnotherLogAreRejected() {
     nexus.answer("/v1/audit/key", 200, "key", "X-Spike-Position", "2.90").answer(QUERY, 200, "{}")
         .answer("/v1/audit/log", 200, "{'entries':[],'next':99,'newest':90}")
         .answer("/v1/audit/log {'from':80,'to':80,'kind':''}", 200,
@@ -179,7 +179,7 @@ class AuditQuestionsTest {
   }
 
   @Test
-  void aTenantThatIsNotThereIsNamed() {
+  void queryReportsUnknownTenant() {
     nexus.answer(QUERY, 404, "{'err':'api_not_found'}");
     assertThat(shell.run("audit query --tenant nosuch"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: Tenant 'nosuch' does not exist.\n"));
@@ -195,7 +195,7 @@ class AuditQuestionsTest {
       audit query --count --limit 5 | --limit cannot be used with --count or --group-by, which count all records.
       audit query --csv -f json    | --csv cannot be used with another output format.
       """)
-  void aMistakeIsOneSentence(String command, String message) {
+  void invalidArgumentsAreUsageErrors(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 }

@@ -32,7 +32,7 @@ class AuditReportsTest {
   }
 
   @Test
-  void whatComesAgainOnTheNextPageIsToldOnce() {
+  void diffMergesChangesAcrossPages() {
     nexus.answer(DIFF + " {'from':'1.2'}", 200,
         "{'from':'1.2','to':'1.9','differences':[" + difference("", "version 2", 4) + "],'next':5}")
         .answer(DIFF + " {'from':'1.2','to':'1.9','next':5}", 200,
@@ -46,7 +46,7 @@ class AuditReportsTest {
   }
 
   @Test
-  void aTenantThatCameIsAPlus() {
+  void diffMarksCreatedTenantAsAdded() {
     nexus.answer(DIFF, 200,
         "{'from':'1.2','to':'1.9','differences':[{'subject':'tenant','name':'acme','before':'','after':'tenant 2',"
             + "'kinds':['TenantCreated'],'actors':['spiffe://a/b'],'entries':1,'position':'1.4','time':'2026-01-02T03:04:05Z'}]}");
@@ -54,13 +54,13 @@ class AuditReportsTest {
   }
 
   @Test
-  void aSecretThatCanBeReadAtNeitherMomentIsNoPlus() {
+  void diffMarksTransientSecretAsChanged() {
     nexus.answer(DIFF, 200, "{'from':'1.2','to':'1.9','differences':[" + difference("", "", 4) + "]}");
     assertThat(shell.run("audit diff --from 1.2").out()).startsWith("~ secret app/db\n");
   }
 
   @Test
-  void whoeverEndsAReplayEndsTheProgramInIt() throws Exception {
+  void replayForwardsSigtermToChild() throws Exception {
     Process replay = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), Spike.class.getName(), "audit", "replay", "--to", "1.7", "--", "sh",
         "-c",
@@ -74,7 +74,7 @@ class AuditReportsTest {
   }
 
   @Test
-  void aReferenceThatNoDenialHasIsSaidToBeOne() {
+  void whyReportsUnknownReference() {
     nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}").answer("/v1/audit/query", 200, "{}");
     assertThat(shell.run("why x"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "",
@@ -82,7 +82,7 @@ class AuditReportsTest {
   }
 
   @Test
-  void aDateIsItsBeginningWhereSomethingBeginsWithIt() {
+  void dateAsLowerBoundMeansStartOfDay() {
     nexus.answer(DIFF, 200, "{'from':'1.2','to':'1.9','differences':[]}")
         .answer("/v1/acl/simulate", 200, "{'effects':[],'accesses':9}");
     shell.run("audit diff --from 2026-01-02 --to 2026-01-02");
@@ -95,7 +95,7 @@ class AuditReportsTest {
   }
 
   @Test
-  void aReplayedMomentIsThatOfEveryReadAndOfNoWrite() {
+  void replayAppliesToReadsAndRejectsWrites() {
     shell.environment.put("SPIKE_AS_OF", "1.7");
     nexus.answer("/v1/acl/policy?action=list", 200, "{'policies':[]}");
     shell.run("policy list");
@@ -107,14 +107,14 @@ class AuditReportsTest {
   }
 
   @Test
-  void aProgramThatReplaysIsToldOfTheMoment() {
+  void replayPassesAsOfAndExitCodeThrough() {
     assertThat(shell.run("audit", "replay", "--to", "1.7", "--", "/bin/sh", "-c", "[ $SPIKE_AS_OF = 1.7 ]").exitCode())
         .isZero();
     assertThat(shell.run("audit", "replay", "--to", "1.7", "--", "/bin/sh", "-c", "exit 9").exitCode()).isEqualTo(9);
   }
 
   @Test
-  void changedPoliciesAreTriedOnWhatWasAskedForAndAppliedAfterAQuestion(@TempDir Path directory) throws IOException {
+  void simulateShowsLostAccessAndApplyPrompts(@TempDir Path directory) throws IOException {
     Files.writeString(directory.resolve("p.yaml"),
         "name: readers\nspiffeidPattern: ^spiffe://a/b$\npathPattern: ^x$\npermissions: [read]\n");
     String file = directory.resolve("p.yaml").toString();
@@ -140,7 +140,7 @@ class AuditReportsTest {
       audit replay             | --to is required; give a log position (1.42), a timestamp, a date or a time ago (2h).
       audit replay --to 1.7 ls | put the program after --, for example: spike audit replay --to 2h -- spike policy list
       """)
-  void aMistakeIsOneSentence(String command, String message) {
+  void invalidArgumentsAreUsageErrors(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 }

@@ -38,7 +38,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void aPresetSuppliesTheIssuerAndATemplateInsideThePilotsTenant() {
+  void presetSuppliesIssuerAndTenantTemplate() {
     nexus.answer(Routes.WHOAMI, 200, "{'roles':['scope tenants/acme']}");
 
     assertThat(sent("auth issuer create ci --preset github --audience spike --bound-claim repository_owner=acme"))
@@ -66,7 +66,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void newKeysReplaceTheOldSourceAndKeepTheRoles() {
+  void newKeysReplaceSourceAndKeepRoles() {
     shell.input = "{}".getBytes(UTF_8);
 
     assertThat(sent("auth issuer update sso --keys -")).contains("'keys':'{}'", "'name':'admin'", "'cas':12")
@@ -74,21 +74,21 @@ class AuthCommandsTest {
   }
 
   @Test
-  void whatGetPrintsCanBeApplied() {
+  void getOutputCanBeApplied() {
     shell.input = shell.run("auth issuer get sso -f yaml").out().getBytes(UTF_8);
 
     assertThat(sent("auth issuer apply -f -")).isEqualTo(Routes.ISSUERS + " {'issuer':" + SSO + ",'cas':12}");
   }
 
   @Test
-  void aMisspelledFieldIsAnError() {
+  void applyRejectsUnknownField() {
     shell.input = shell.run("auth issuer get sso -f yaml").out().replace("boundClaims", "boundClaim").getBytes(UTF_8);
 
     assertThat(shell.run("auth issuer apply -f -").err()).contains("unknown field 'boundClaim'");
   }
 
   @Test
-  void changingARoleSaysThatItsTokensAreRevoked() {
+  void roleChangeReportsRevokedTokens() {
     nexus.answer(Routes.ISSUERS, 200, "{'issuers':[" + SSO.replace("'id':7", "'id':9").replace(":12", ":13") + "]}");
 
     assertThat(shell.run("auth role put sso admin --spiffe-id /a --bound-claim g=x --bound-claim g=y --ttl 15m").out())
@@ -103,7 +103,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void rolePutNamesRemovedConditionsWithoutAskingAScript() {
+  void rolePutListsRemovedConditionsWithoutPromptInScripts() {
     nexus.answer(GET, 200, "{'issuers':[" + SSO.replace("900", "900,'maxTtlSeconds':3600,'tokenType':'batch'") + "]}");
 
     Result result = shell.run("auth role put sso admin --spiffe-id /a");
@@ -123,7 +123,7 @@ class AuthCommandsTest {
       update sso admin --bound-claim id=*;          n; true;  false
       update sso admin --bound-claim id=42;         n; false; true
       """)
-  void removingAConditionAsksOnATerminal(String command, String reply, boolean asks, boolean writes) {
+  void removingConditionPromptsOnTerminal(String command, String reply, boolean asks, boolean writes) {
     shell.terminal = true;
     shell.input = (reply + "\n").getBytes(UTF_8);
 
@@ -132,7 +132,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void issuerUpdateAndApplyNameWhatTheyRemove() {
+  void issuerUpdateAndApplyListRemovals() {
     String bound = SSO.replace("'roles'", "'boundClaims':{'org':['acme']},'clientId':'spike','roles'");
     nexus.answer(GET, 200, "{'issuers':[" + bound + "]}");
 
@@ -169,7 +169,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void aDenialWithAReasonShowsIt() {
+  void denialShowsServerReason() {
     nexus.answer(Routes.ISSUERS, 401, "{'err':'access_unauthorized'}", Headers.MESSAGE,
         "permission denied: only a superuser can set URLs");
 

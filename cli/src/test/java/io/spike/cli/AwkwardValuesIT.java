@@ -62,7 +62,7 @@ class AwkwardValuesIT {
   }
 
   @Test
-  void twelveAwkwardValuesAndNamesGoEveryWayInAndOut() throws Exception {
+  void specialCharactersRoundTripInEveryFormat() throws Exception {
     nexus.keepingSecrets();
     Shell shell = nexus.shell();
     shell.directory = directory;

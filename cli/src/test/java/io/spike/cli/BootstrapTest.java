@@ -37,14 +37,14 @@ class BootstrapTest {
 
   @ParameterizedTest
   @CsvSource({"'','',PT30M", "'',5m,PT5M", "'',0,PT30M", "10s,5m,PT10S", "10m,5m,PT5M", "10m,0s,PT10M"})
-  void theShorterOfSpikesTwoLimitsHolds(String verification, String whole, Duration expected) throws Exception {
+  void shorterOfTwoTimeoutVariablesApplies(String verification, String whole, Duration expected) throws Exception {
     Map<String, String> environment = new HashMap<>(Map.of(VERIFICATION, verification, WHOLE, whole));
     assertThat(timeout(environment, "bootstrap")).isEqualTo(expected);
     assertThat(timeout(environment, "bootstrap", "--timeout", "7s")).isEqualTo(Duration.ofSeconds(7));
   }
 
   @Test
-  void itWaitsForAnIdentityAsLongAsSpikesVariableSays() throws Exception {
+  void identityTimeoutComesFromEnvironment() throws Exception {
     assertThat(Bootstrap.identityTimeout(console(Map.of()))).isEqualTo(Duration.ofSeconds(30));
     assertThat(Bootstrap.identityTimeout(console(Map.of(IDENTITY, "2m")))).isEqualTo(Duration.ofMinutes(2));
     assertThatThrownBy(() -> Bootstrap.identityTimeout(console(Map.of(IDENTITY, "soon"))))
@@ -52,7 +52,7 @@ class BootstrapTest {
   }
 
   @Test
-  void aLimitThatIsNoTimeIsRefusedByItsName() {
+  void invalidTimeoutErrorNamesVariable() {
     assertThatThrownBy(() -> timeout(Map.of(WHOLE, "soon"), "bootstrap")).isInstanceOf(CommandException.class)
         .hasMessageContaining(WHOLE);
   }

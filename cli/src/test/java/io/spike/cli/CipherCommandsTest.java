@@ -56,7 +56,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void filesAndPipesAreSentAsTheyAreAndWhatComesBackIsWrittenAsItIs() throws IOException {
+  void filesAndPipesPassThroughUnchanged() throws IOException {
     nexus.answer(ENCRYPT, 200, "a blob").answer(DECRYPT, 200, "a text\n");
     shell.input = "plain\n".getBytes(UTF_8);
     assertDone(shell.run("cipher encrypt"), "a blob");
@@ -72,7 +72,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void aFileThatWasThereBecomesItsOwnersAlone() throws IOException {
+  void overwrittenOutputFileBecomesOwnerOnly() throws IOException {
     nexus.answer(DECRYPT, 200, "short");
     Files.writeString(directory.resolve("out"), "a much longer text of before");
     Files.setPosixFilePermissions(directory.resolve("out"), PosixFilePermissions.fromString("rw-r--r--"));
@@ -83,7 +83,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void aDecryptThatFailsLeavesNoFileAndSaysSo() {
+  void failedDecryptLeavesNoOutputFile() {
     nexus.answer(DECRYPT, 400, "decryption failed\n", "X-Spike-Message", "it does not open");
     Result result = shell.run("cipher decrypt -f old.blob -o out");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -97,7 +97,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void theFlagsOfJsonModeSendJson() {
+  void jsonModeFlagsSendJson() {
     nexus.answer(ENCRYPT, 200, "{'version':1,'nonce':'YWJjZGVmZ2hpamts','ciphertext':'QUJD'}");
     assertDone(shell.run("cipher encrypt --plaintext c3Bpa2U= --algorithm AES"), "\u0001abcdefghijklABC");
     assertThat(nexus.requests.getLast()).isEqualTo(ENCRYPT + " {'plaintext':'c3Bpa2U=','algorithm':'AES'}");
@@ -123,13 +123,13 @@ class CipherCommandsTest {
       "cipher decrypt --out=,flag '--out' of 'spike cipher decrypt' has an empty value; is a shell variable unset?",
       "cipher decrypt --version 256,--version: '256' is not a number from 0 to 255.",
       "cipher decrypt --version x,--version: 'x' is not a number from 0 to 255."})
-  void whatIsWrongOnTheCommandLineIsSaidBeforeAnythingIsOpened(String command, String message) {
+  void invalidArgumentsFailBeforeConnecting(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(shell.connections).hasValue(0);
   }
 
   @Test
-  void plaintextsOnTheCommandLineCanBeForbiddenAndLargeFilesAreRefusedOrSpokenOf() throws IOException {
+  void encryptEnforcesArgvPolicyAndSizeLimit() throws IOException {
     shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
     assertThat(shell.run("cipher encrypt --plaintext AA==").exitCode()).isEqualTo(ExitCode.USAGE);
     nexus.answer(ENCRYPT, 200, "a blob");
@@ -148,7 +148,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void largeInputsAreSentPieceByPieceAndSpokenOf() throws IOException {
+  void largeInputIsStreamedWithProgress() throws IOException {
     nexus.answer(ENCRYPT, 200, "a blob");
     byte[] large = "x".repeat(9 << 20).getBytes(UTF_8);
     shell.terminal = true;
@@ -161,14 +161,14 @@ class CipherCommandsTest {
   }
 
   @Test
-  void anEmptyAnswerIsAnEmptyFile() {
+  void emptyResponseWritesEmptyFile() {
     nexus.answer(DECRYPT, 200, "");
     assertDone(shell.run("cipher decrypt -f old.blob -o out"), "");
     assertThat(directory.resolve("out")).isEmptyFile();
   }
 
   @Test
-  void aKeyIsTakenOverFromDigitsOrShards() throws IOException {
+  void importKeyAcceptsHexOrShards() throws IOException {
     nexus.answer(IMPORT, 200, "{'imported':true}");
     shell.input = (KEY + "\n").getBytes(UTF_8);
     assertDone(shell.run("operator import-cipher-key"), "The key is imported.\n");
@@ -184,7 +184,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void shardsThatDoNotBelongTogetherGiveAKeyThatIsNotSent() {
+  void importKeyRejectsUnverifiedKey() {
     String foreign = "spike:2:df8b9fd394b8a613ec457090e18162f73ed434a50125f801a088871ab1c8330d";
     for (String text : new String[]{SHARD_1, SHARD_1 + foreign, KEY.replace('1', '2')}) {
       shell.input = text.getBytes(UTF_8);
@@ -199,7 +199,7 @@ class CipherCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "0102", "spike:1:00", "spike:0:" + KEY, SHARD_1 + SHARD_1, "zz" + KEY, KEY + "00"})
-  void whatIsNoKeyIsRefusedAndNeverRepeated(String text) {
+  void importKeyRejectsMalformedInputWithoutEcho(String text) {
     shell.input = text.getBytes(UTF_8);
     Result result = shell.run("operator import-cipher-key");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -34,19 +34,19 @@ class CommandLineTest {
       completion tcsh        | unknown shell 'tcsh'; use bash, zsh or fish.
       completion             | `'spike completion' expects bash|zsh|fish, but got 0 arguments.`
       """)
-  void aMistakeIsOneSentenceThatNamesIt(String command, String message) {
+  void invalidArgumentsAreUsageErrors(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"version", "--version"})
-  void theVersionIsPrinted(String command) {
+  void versionIsPrinted(String command) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.OK, "SPIKE v0.1.0\n", ""));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"--help", "-h", "help", ""})
-  void theHelpOfAllListsEveryCommand(String command) {
+  void topLevelHelpListsCommands(String command) {
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(result.out()).contains("secret", "status", "bootstrap", "completion", "dev", "bench", "nexus", "keeper");
@@ -54,7 +54,7 @@ class CommandLineTest {
   }
 
   @Test
-  void helpIsGivenInEveryWayAndConnectsToNothing() {
+  void allHelpFormsMatchWithoutConnecting() {
     String help = shell.run("help secret get").out();
     assertThat(shell.run("secret get --help").out()).isEqualTo(help);
     assertThat(shell.run("secret get a -h").out()).isEqualTo(help);
@@ -64,7 +64,7 @@ class CommandLineTest {
 
   /** A command is looked up by the name in its table, and listed by the name that it declares. */
   @Test
-  void everyListedCommandCanBeInvokedByItsName() {
+  void everyListedCommandIsInvocable() {
     Command root = CommandTree.whole();
     root.commands().stream().filter(command -> !Programs.named(new String[]{command.name()}))
         .forEach(this::assertInvocable);
@@ -80,7 +80,7 @@ class CommandLineTest {
 
   /** The wording of every command's help is checked against docs/cli.md, in the dev module. */
   @Test
-  void helpAlignsCommandsAndFlagsAndWrapsLongDescriptions() {
+  void helpAlignsColumnsAndWrapsDescriptions() {
     Command get = Command.named("get", "<path>", "Read it.", "Details.")
         .with(Flag.value("N", "the version", "-v", "--version").withDefault(0))
         .with(Flag.toggle("word ".repeat(23) + "end", "--a-flag-longer-than-its-column"));
@@ -108,7 +108,7 @@ class CommandLineTest {
   }
 
   @Test
-  void aProgramThatIsNotOnTheClassPathIsSaidSo() {
+  void programMissingFromClassPathIsReported() {
     assertThat(shell.run("bench").err()).contains("'spike bench'").hasLineCount(1);
   }
 }

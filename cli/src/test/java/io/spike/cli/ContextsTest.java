@@ -63,7 +63,7 @@ class ContextsTest {
   }
 
   @Test
-  void theFirstLoginCreatesAContextAndAnOwnerOnlyTokenFile() throws IOException {
+  void firstLoginCreatesContextAndOwnerOnlyTokenFile() throws IOException {
     assertThat(login(nexus, "")).isEqualTo(new Result(ExitCode.OK,
         "Logged in to context 'default' as spiffe://spike.ist/ann until 2999-01-01T00:00:00Z.\n", ""));
 
@@ -82,7 +82,7 @@ class ContextsTest {
   }
 
   @Test
-  void aStoredTokenNeverGoesToAnotherAddress() throws IOException {
+  void storedTokenIsNeverSentToAnotherAddress() throws IOException {
     login(nexus, "");
 
     assertThat(shell.run("whoami --addr " + other.address()).err()).contains("is sent only to " + nexus.address());
@@ -98,7 +98,7 @@ class ContextsTest {
   }
 
   @Test
-  void changingOrDeletingAContextDeletesItsToken() {
+  void changingOrDeletingContextDeletesToken() {
     login(nexus, "");
     assertThat(shell.run("context set default --issuer corp").err()).isEmpty();
     assertThat(tokens).exists();
@@ -112,7 +112,7 @@ class ContextsTest {
   }
 
   @Test
-  void aLoginToAnotherClusterNeedsItsOwnContext() {
+  void loginToAnotherClusterRequiresNewContext() {
     login(nexus, "");
     assertThat(login(other, "").err()).contains("specify --context NAME");
     assertThat(other.requests).isEmpty();
@@ -127,7 +127,7 @@ class ContextsTest {
   }
 
   @Test
-  void variablesOverrideTheCurrentContextButNotTheFlag() {
+  void variablesOverrideCurrentContextButNotFlag() {
     login(nexus, "");
     shell.environment.put("SPIKE_TOKEN", "from-env");
     assertThat(receiver("whoami").authorizations).last().isEqualTo("Bearer from-env");
@@ -140,7 +140,7 @@ class ContextsTest {
   }
 
   @Test
-  void aDevelopmentClusterOverridesOnlyTheCurrentContext() throws IOException {
+  void devClusterOverridesOnlyCurrentContext() throws IOException {
     login(nexus, "");
     Path control = home.resolve("c.sock");
     Files.writeString(Files.createDirectory(home.resolve(".spike")).resolve("dev.json"), """
@@ -157,7 +157,7 @@ class ContextsTest {
   }
 
   @Test
-  void aContextThatIsSelectedForAChildWinsOverItsInheritedVariables() throws CommandException {
+  void selectedContextOverridesInheritedVariables() throws CommandException {
     login(nexus, "");
     Context context = ConfigFile.read(shell.console()).require("default");
     shell.environment.putAll(Map.of("SPIKE_ADDR", other.address().toString(), "SPIKE_TOKEN", "inherited"));
@@ -169,7 +169,7 @@ class ContextsTest {
   }
 
   @Test
-  void aPipelineNeedsNoConfigurationFile() {
+  void tokenLoginWorksWithoutConfigFile() {
     shell.environment.clear();
     shell.environment.putAll(Map.of("SPIKE_ADDR", nexus.address().toString(), "SPIKE_CA_BUNDLE", "ca.pem"));
     assertThat(shell.run("login --issuer corp --jwt-file - --token-only"))
@@ -190,7 +190,7 @@ class ContextsTest {
   }
 
   @Test
-  void aContextCanUseSvidFilesInsteadOfALogin() throws Exception {
+  void contextCanUseSvidFiles() throws Exception {
     login(nexus, "");
     try (
         FakeNexus mutual = FakeNexus.started().answer(Routes.WHOAMI, 200,
@@ -209,14 +209,14 @@ class ContextsTest {
   }
 
   @Test
-  void theTrustRootOfAContextMustMatchTheServer() {
+  void loginRejectsServerOutsideTrustRoot() {
     assertThat(login(nexus, " --trust-root spike.ist/other").err()).contains("is not an expected peer identity");
     assertThat(nexus.requests).isEmpty();
     assertThat(config).doesNotExist();
   }
 
   @Test
-  void anExpiredTokenSaysToLogIn() {
+  void expiredTokenSuggestsLogin() {
     login(nexus, "");
     nexus.answer("/v1/store/secrets?action=get", 401, "{}", Headers.MESSAGE, "invalid token: expired");
 
@@ -228,7 +228,7 @@ class ContextsTest {
   }
 
   @Test
-  void aRejectedLoginGivesTheReasonAndStoresNothing() {
+  void rejectedLoginShowsReasonAndStoresNothing() {
     nexus.answer(Routes.LOGIN, 401, "{}", Headers.MESSAGE, "wrong audience");
 
     Result result = login(nexus, "");
@@ -240,7 +240,7 @@ class ContextsTest {
 
   @ParameterizedTest
   @CsvSource({"200, 0, false", "400, 0, true", "500, 2, true"})
-  void logoutDeletesTheTokenAndSaysIfItIsNotRevoked(int status, int exitCode, boolean stillValid) {
+  void logoutDeletesTokenAndReportsFailedRevocation(int status, int exitCode, boolean stillValid) {
     login(nexus, "");
     nexus.answer(Routes.LOGOUT, status, "{}");
 
@@ -253,7 +253,7 @@ class ContextsTest {
   }
 
   @Test
-  void damagedOrExposedFilesAreReportedAndDoNotAffectACompleteEnvironment() throws IOException {
+  void damagedOrExposedFilesFailOnlyWhenNeeded() throws IOException {
     login(nexus, "");
     Files.writeString(tokens, "{\"default\": t0k3n}");
     assertThat(shell.run("whoami").err()).contains("is damaged").doesNotContain("t0k3n");
@@ -287,7 +287,7 @@ class ContextsTest {
       login --callback-port 65536                                         | must be between 0 and 65535
       login --addr https://127.0.0.1:1 --ca-bundle ca.pem --issuer i --jwt-file eyJa.b.c | takes a file name, not the JWT
       """)
-  void badInputIsExplainedAndChangesNothing(String command, String message) {
+  void invalidInputChangesNothing(String command, String message) {
     Result result = shell.run(command);
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -46,7 +46,7 @@ class DotenvOutputIT {
   private Path directory = Path.of("");
 
   @Test
-  void ordinaryValuesRoundTripAndOthersAreRefusedByKey() throws Exception {
+  void ordinaryValuesRoundTripAndAmbiguousOnesAreRejected() throws Exception {
     nexus.keepingSecrets();
     Shell shell = nexus.shell();
     shell.directory = directory;

@@ -80,12 +80,12 @@ class EnvFileTest {
       K="a^b"                   | a^b
       K='a^^#b^K=c'             | a^^#b^K=c
       """)
-  void eachFormMeansWhatMostToolsReadFromIt(String line, String value) throws CommandException {
+  void commonSyntaxIsParsed(String line, String value) throws CommandException {
     assertThat(read(line.replace('^', '\n') + "\n")).isEqualTo(Map.of("K", value.replace('^', '\n')));
   }
 
   @Test
-  void anOrdinaryFileIsTheSameHoweverItIsSaved() throws CommandException {
+  void encodingAndLineEndingsDoNotAffectValues() throws CommandException {
     Map<String, String> wanted = Map.of("DB_USER", "app", "DB_PASSWORD", "pa$$w\"rd #1", "DB_NAME", "shop");
     assertThat(read(ORDINARY)).isEqualTo(wanted);
     assertThat(read(ORDINARY.replace("\n", "\r\n"))).isEqualTo(wanted);
@@ -97,13 +97,13 @@ class EnvFileTest {
   }
 
   @Test
-  void lineEndsInsideQuotesBelongToTheValueUnlessAllAreWindows() throws CommandException {
+  void quotedCrlfIsKeptExceptInWindowsFiles() throws CommandException {
     assertThat(read("K='a\r\nb'\r\nJ=c\r\n")).isEqualTo(Map.of("K", "a\nb", "J", "c"));
     assertThat(read("K='a\r\nb'\nJ=c\n")).isEqualTo(Map.of("K", "a\r\nb", "J", "c"));
   }
 
   @Test
-  void aBareDollarNameIsTextEvenIfAnEarlierKeyHasThatName() throws CommandException {
+  void bareDollarNameIsNotExpanded() throws CommandException {
     assertThat(read("DB=shop\nPW=x7$DB!\n")).containsEntry("PW", "x7$DB!");
     assertThat(err.toString(UTF_8)).contains("line 2: $KEY is kept as text").doesNotContain("DB");
     assertThat(read("DB=shop\nPW=\"x7$DB!${DB}\"\n")).containsEntry("PW", "x7$DB!shop");
@@ -117,7 +117,7 @@ class EnvFileTest {
   }
 
   @Test
-  void earlierLinesAreReferredToAndLaterOnesWin() throws CommandException {
+  void referencesExpandAndLaterAssignmentsWin() throws CommandException {
     assertThat(read("U=app\nP='a$b'\nURL=\"pg://${U}:${P}@h/$x\"\nPLAIN=${U}-${U}\n"))
         .containsEntry("URL", "pg://app:a$b@h/$x").containsEntry("PLAIN", "app-app");
     assertThat(read("E=\nA=${NONE:-localhost}\nB=${E:-x}\nC=${E-x}\nD=${A:-y}\n")).containsEntry("A", "localhost")
@@ -138,7 +138,7 @@ class EnvFileTest {
       canary                | expected KEY=value
       my canary=v           | expected KEY=value
       """)
-  void whatToolsReadDifferentlyIsRefusedWithItsLineAndWithoutItsText(String line, String reason) {
+  void ambiguousSyntaxIsRejectedWithoutEcho(String line, String reason) {
     assertThatThrownBy(() -> read("# first\n\n" + line + "\n")).isInstanceOf(CommandException.class)
         .hasMessage("-, line 3: " + reason + ".").hasMessageNotContaining("canary");
   }
@@ -162,12 +162,12 @@ class EnvFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "\n\n", "# nothing\n"})
-  void aFileWithoutValuesIsRefused(String file) {
+  void fileWithoutValuesIsRejected(String file) {
     assertThatThrownBy(() -> read(file)).hasMessage("-: contains no KEY=value lines.");
   }
 
   @Test
-  void whatIsNotUtf8IsNamedByItsLine() {
+  void invalidUtf8ErrorNamesLine() {
     assertThatThrownBy(() -> read("A=b\nK=schlüssel\n".getBytes(StandardCharsets.ISO_8859_1)))
         .hasMessage("-, line 2: invalid UTF-8; save the file as UTF-8.");
   }

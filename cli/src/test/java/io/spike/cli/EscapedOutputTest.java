@@ -28,7 +28,7 @@ class EscapedOutputTest {
   }
 
   @Test
-  void auditRecordsAreEscapedInTablesAndCsvAndExactInJsonAndYaml() throws Exception {
+  void auditRecordsAreEscapedExceptInJsonAndYaml() throws Exception {
     nexus.answer("/v1/audit/query", 200, "{'records':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
         + "'last':'2026-01-02T03:04:06Z','count':1,'tenant':'','actor':'spiffe://a/b','operation':'secret list',"
         + "'path':'" + ESCAPED + "','version':0,'policy':'','outcome':'','node':'n','request':'r','address':''}],"
@@ -41,7 +41,7 @@ class EscapedOutputTest {
   }
 
   @Test
-  void secretValuesStayExactWhileTheirKeysAreEscaped() throws Exception {
+  void secretKeysAreEscapedButValuesAreNot() throws Exception {
     nexus.keepingSecrets();
     Shell shell = nexus.shell();
     shell.run("secret", "put", "a", "k" + Character.toString(0x202e) + "=" + HOSTILE);
@@ -49,13 +49,13 @@ class EscapedOutputTest {
   }
 
   @Test
-  void anErrorIsOneEscapedLine() {
+  void errorIsOneEscapedLine() {
     assertThat(Shell.real().run("status", HOSTILE).err())
         .isEqualTo("Error: unexpected argument '" + ESCAPED + "' for 'spike status'.\n");
   }
 
   @Test
-  void yamlEscapesEverythingThatTheStreamWould() {
+  void yamlRoundTripsThroughOutputEscaping() {
     int[] alphabet = {0, 9, 10, 13, 27, ' ', '"', '\'', '\\', 'a', 0x7f, 0x85, 0xad, 0xe4, 0x200d, 0x202e, 0x2028,
         0xfeff,
         0xffff, 0x1f511, 0xe0041};
@@ -67,13 +67,13 @@ class EscapedOutputTest {
   }
 
   @Test
-  void scriptsThatNeedJoinersAreLeftAlone() {
+  void zeroWidthJoinersAreNotEscaped() {
     String text = "Grüße \\d " + new String(new int[]{0x645, 0x200c, 0x1f469, 0x200d, 0x1f4bb}, 0, 5);
     assertThat(Printable.line(text)).isEqualTo(text);
   }
 
   @Test
-  void aShellReadsAQuotedWordBackUnchanged() throws Exception {
+  void quotedWordRoundTripsThroughShell() throws Exception {
     for (String word : new String[]{"", "a; echo hi", "it's", "$(id) `id` $HOME", "*", "~", "a\nb", "#", "plain/1.2"}) {
       Process shell = new ProcessBuilder("sh", "-c", "printf '[%s]' " + ShellWord.of(word)).start();
       assertThat(new String(shell.getInputStream().readAllBytes(), UTF_8)).isEqualTo("[" + word + "]");
@@ -91,7 +91,7 @@ class EscapedOutputTest {
   }
 
   @Test
-  void suggestedCommandsQuoteTheRequestId() throws Exception {
+  void suggestedCommandQuotesRequestId() throws Exception {
     nexus.answer("/v1/secrets/write", 401, "{'err':'access_unauthorized'}");
     assertThat(nexus.shell().run("secret", "put", "a", "k=v", "--request-id", "a; id").err())
         .contains("spike why 'a; id'");

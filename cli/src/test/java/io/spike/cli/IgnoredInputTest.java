@@ -23,7 +23,7 @@ class IgnoredInputTest {
   static final FakeNexus nexus = new FakeNexus();
 
   @Test
-  void repeatedVersionFlagsAllReachTheServer() throws Exception {
+  void repeatedVersionFlagsAreAllSent() throws Exception {
     nexus.answer("/v1/secrets/destroy", 200, "{'currentVersion':0}");
     assertThat(nexus.shell().run("secret destroy a -v 1 -v 2,3").out()).isEqualTo("OK\n");
     assertThat(nexus.requests).containsExactly("/v1/secrets/destroy {'path':'a','versions':[1,2,3]}");
@@ -64,7 +64,7 @@ class IgnoredInputTest {
       operator import --from https://a --from-vault http://b | --from-vault cannot be used with --from
       --version status                                      | '--version' has no effect on 'spike status'
       """)
-  void inputWithoutEffectIsRejectedBeforeAnyRequest(String command, String message) {
+  void ineffectiveInputFailsBeforeConnecting(String command, String message) {
     Shell shell = Shell.connectedTo(Shell.NOBODY);
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -73,12 +73,12 @@ class IgnoredInputTest {
   }
 
   @Test
-  void anEmptyKeyDoesNotPrintTheWholeSecret() {
+  void emptyKeyArgumentIsRejected() {
     assertThat(Shell.connectedTo(Shell.NOBODY).run("secret", "get", "a", "").err()).contains("the key is empty");
   }
 
   @Test
-  void errorsInAJsonFileNameTheKeyOrTheLineAndNoValue() {
+  void jsonErrorsNameKeyOrLineButNoValue() {
     Shell shell = Shell.connectedTo(Shell.NOBODY);
     shell.input = "{\"k\": \"canary\", \"k\": \"other\"}".getBytes(UTF_8);
     assertThat(shell.run("secret put a -").err())

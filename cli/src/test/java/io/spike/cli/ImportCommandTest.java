@@ -75,7 +75,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void liveVersionsArriveWithTheirNumbersAndTimesAndADeletedOneIsToldAsNotCarried() {
+  void liveVersionsAreImportedAndDeletedOnesReported() {
     twoVersionsAndADeletedOne();
     assertThat(run("")).isEqualTo(new Result(ExitCode.CONFLICT, """
                   IMPORTED  ALREADY PRESENT  NOT IMPORTED
@@ -90,7 +90,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void whatIsHereAlreadyIsComparedByItsValueAndNotBelievedByItsTime() {
+  void existingVersionsAreComparedByValue() {
     twoVersionsAndADeletedOne();
     here.answer(sent("a/b", 1, "2026-01-01T00:00:00Z", false), 200, "{'imported':false}");
     assertThat(run(" -f json").out()).startsWith("{\n  \"dryRun\": false,\n  \"complete\": true,\n  \"versions\": {\n"
@@ -102,7 +102,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void aRehearsalAsksForEverythingAndWritesNothing() {
+  void dryRunChecksEverythingAndWritesNothing() {
     twoVersionsAndADeletedOne();
     source.answer(POLICIES, 200, "{'policies':[{'id':'','name':'p'}]}").answer(POLICY, 200,
         "{'id':'','name':'p','spiffiedPattern':'^spiffe://x/y$','pathPattern':'^a$','permissions':['read']}");
@@ -119,7 +119,7 @@ class ImportCommandTest {
 
   /** What Go's server with its database shows: number 0, the times of another version from call to call. */
   @Test
-  void numbersAndTimesOfAServerThatForgetsThemAreFoundOutByAsking() {
+  void missingVersionNumbersAndTimesAreProbed() {
     String one = metadata(3, 2, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));
     source.answer(LIST, 200, "{'keys':['a']}").answer(METADATA, 200, one)
         .answer(METADATA + asked("a", 1), 404, NOT_FOUND)
@@ -134,7 +134,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void timesThatDoNotComeOutAreThatOfTheSecretAndAreTold() {
+  void unknownVersionTimesFallBackToSecretTime() {
     String one = metadata(2, 1, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));
     source.answer(LIST, 200, "{'keys':['a']}").answer(METADATA, 200, one)
         .answer(GET + asked("a", 1), 200, "{'data':{'v':'1'}}").answer(GET + asked("a", 2), 200, "{'data':{'v':'2'}}");
@@ -148,7 +148,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void whatOneSideRefusesOfOneThingIsToldAndTheRestGoesOn() {
+  void rejectedItemsAreReportedAndImportContinues() {
     twoVersionsAndADeletedOne();
     source.answer(LIST, 200, "{'keys':['a/b','gone','no']}").answer(METADATA + " {'path':'gone'}", 404, NOT_FOUND)
         .answer(METADATA + " {'path':'no'}", 401, "{'err':'access_unauthorized'}")
@@ -179,7 +179,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void aVersionThatCannotBeReadKeepsLaterOnesBackSoThatItFindsItsPlaceNextTime() {
+  void unreadableVersionSkipsLaterVersions() {
     twoVersionsAndADeletedOne();
     source.answer(GET + asked("a/b", 1), 500, "{'err':'api_internal_error'}");
     assertThat(run("").out()).contains("secret a/b version 1  the source: ")
@@ -188,7 +188,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void whereNothingMoreWillComeTheImportEndsWithWhatWasDoneAndASentence() {
+  void fatalErrorEndsImportWithPartialReport() {
     twoVersionsAndADeletedOne();
     here.answer(IMPORT, 401, "{'imported':false,'err':'access_unauthorized'}");
     Result result = run(" -f yaml");
@@ -204,7 +204,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void moreVersionsThanTheSecretKeepsAreNotSentInVain() {
+  void versionsBeyondMaxVersionsAreSkipped() {
     source.answer(LIST, 200, "{'keys':['a']}").answer(METADATA, 200, metadata(2, 1, 1,
         version(1, "2026-01-01T00:00:00Z", "null"), version(2, "2026-01-02T00:00:00Z", "null")))
         .answer(GET + asked("a", 2), 200, "{'data':null}");
@@ -213,7 +213,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void aSourceMustBeNamedAndARequestIdMeansNothing() {
+  void importRequiresSourceAndRejectsRequestId() {
     assertThat(shell.run("operator import").exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(run(" --request-id x").err()).contains("already safe to retry");
     assertThat(run("").out()).isEqualTo("""

@@ -25,18 +25,18 @@ class LocaleCheckTest {
 
   @ParameterizedTest
   @CsvSource({"C, p\\303\\244ss, argument 4", "POSIX, \\342\\202\\254, argument 4", "C, \\377, argument 4"})
-  void withoutALocaleForThemCharactersAreRefused(String locale, String typed, String what) throws Exception {
+  void nonAsciiArgumentRequiresUtf8Locale(String locale, String typed, String what) throws Exception {
     assertThat(said(Map.of("LC_ALL", locale), typed, NONE)).isEqualTo("Error: " + what + NO_LOCALE);
   }
 
   @Test
-  void bytesThatAreNotUtf8AreRefusedInAnyLocale() throws Exception {
+  void invalidUtf8ArgumentIsRejected() throws Exception {
     assertThat(said(Map.of("LC_ALL", "C.UTF-8"), "p\\344ss", NONE))
         .isEqualTo("Error: argument 4 is not valid UTF-8.\n");
   }
 
   @Test
-  void aVariableThatJavaCannotReadIsNamed() throws Exception {
+  void undecodableVariableIsNamed() throws Exception {
     assertThat(said(Map.of("LC_ALL", "C"), "plain", "SPIKE_ADDR=https://sp\\303\\274ke"))
         .isEqualTo("Error: the variable SPIKE_ADDR" + NO_LOCALE);
   }

@@ -47,7 +47,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void recoverWritesOneFileForEachShardThatItsOwnerAloneMayRead() throws IOException {
+  void recoverWritesOwnerOnlyFilePerShard() throws IOException {
     nexus.answer(RECOVER, 200, "{'shards':{'1':" + numbers(1) + ",'2':" + numbers(171) + "}}");
     Result result = shell.run("operator recover --dir shards");
     assertThat(result.err()).isEmpty();
@@ -64,7 +64,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void recoverTouchesADirectoryThatIsNotEmptyOnlyWithForceAndThenItsOwnFilesAlone() throws IOException {
+  void recoverIntoNonEmptyDirectoryRequiresForce() throws IOException {
     nexus.answer(RECOVER, 200, "{'shards':{'1':" + numbers(1) + "}}");
     shell.environment.put("SPIKE_PILOT_RECOVERY_DIR", directory.toString());
     Path shards = Files.createDirectory(directory.resolve("recover"));
@@ -88,7 +88,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void restoreReadsAShardFromStandardInputAndShowsHowManyAreNeeded() {
+  void restoreReadsShardFromStdinAndShowsProgress() {
     nexus.answer(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false}");
     shell.input = (text(2, "Ab") + "\n").getBytes(UTF_8);
     Result partial = shell.run("operator restore");
@@ -104,7 +104,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void whatIsNoShardIsSaidWithoutRepeatingItAndAWrongOneAsTheServerNamesIt() {
+  void restoreRejectsBadShardWithoutEcho() {
     shell.input = "spike:2:secret".getBytes(UTF_8);
     Result malformed = shell.run("operator restore");
     assertThat(malformed.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -122,7 +122,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void rotateRootSaysWhichEpochIsCurrentAndWhatTheRotationWaitsFor() {
+  void rotateRootReportsEpochAndStatus() {
     nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}").answer(Routes.CLUSTER, 200,
         "{'rootKey':{'epoch':1,'recovery':1}}");
     Result rotated = shell.run("operator rotate root");
@@ -143,7 +143,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void rotateTenantNamesTheTenantAndItsNewEpoch() {
+  void rotateTenantReportsNewEpoch() {
     nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'something goes on'}");
     assertThat(shell.run("operator rotate tenant acme").out())
         .isEqualTo("The key of epoch 2 of acme is current: something goes on.\n");
@@ -155,7 +155,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void rotateCipherNamesTheTenantAndTheNewEpochOfItsCipherKey() {
+  void rotateCipherReportsNewEpoch() {
     nexus.answer(ROTATE, 200, "{'epoch':2}");
     assertThat(shell.run("operator rotate cipher acme").out())
         .isEqualTo("The cipher key of epoch 2 of acme is current.\n");
@@ -167,7 +167,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void sealAsksFirstAndUnsealDoesNot() {
+  void sealRequiresConfirmationButUnsealDoesNot() {
     nexus.answer(SEAL, 200, "{}").answer(UNSEAL, 200, "{}");
     shell.input = "n\n".getBytes(UTF_8);
     assertThat(shell.run("operator seal").out()).endsWith("(y/N): Operation canceled.\n");
@@ -189,7 +189,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void promoteEndsWithZeroForANodeThatVotesAloneAndElseSaysWhatItWaitsFor() {
+  void promoteSucceedsOnlyForVoter() {
     nexus.answer("/v1/cluster/members", 200, "{'members':[" + member("nexus-1", "voter", "") + ","
         + member("nexus-2", "joining", "it has 3 of 7 entries") + "," + member("nexus-3", "asking", "let it join")
         + "]}");
@@ -209,14 +209,14 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void membersRemovePrintsTheWarning() {
+  void membersRemovePrintsWarning() {
     nexus.answer("/v1/cluster/members?action=remove", 200, "{'members':[],'warning':'records may be lost'}");
 
     assertThat(shell.run("operator members remove nexus-2").err()).isEqualTo("spike: records may be lost\n");
   }
 
   @Test
-  void rotateRootAsksBeforeItDiscardsTheOnlyShards() {
+  void rotateRootPromptsBeforeDiscardingOnlyShards() {
     nexus.answer(ROTATE, 200, "{'epoch':2}").answer(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':0}}");
     shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
@@ -231,7 +231,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void tenantSealAsksIfOnlyKeyHoldersCanUnseal() {
+  void sealOfTenantHeldKeyPrompts() {
     String held = "{'tenants':[{'name':'acme','state':'%s','shards':5,'threshold':3}]}";
     nexus.answer("/v1/tenants?action=get", 200, held.formatted("active")).answer("/v1/tenants?action=seal", 200,
         held.formatted("sealed"));

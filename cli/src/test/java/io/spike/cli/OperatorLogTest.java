@@ -29,7 +29,7 @@ class OperatorLogTest {
   private final Shell shell = nexus.shell();
 
   @Test
-  void anEntryIsALineForPeopleOrForPrograms() {
+  void entryIsPrintedAsTextOrJsonLine() {
     nexus.answer(LOG, 200, "{'entries':[" + ENTRY + "],'next':8,'newest':7}");
     assertThat(shell.run("operator log --from 7 --kind SecretWritten")).isEqualTo(new Result(ExitCode.OK,
         "7  2026-01-02T03:04:05.600Z  SecretWritten  tenants/acme/db  v2  283 B  001122334455  spiffe://spike.ist/x  "
@@ -41,7 +41,7 @@ class OperatorLogTest {
   }
 
   @Test
-  void entriesThatCannotBeDecryptedAreListedAndReported() {
+  void undecryptableEntriesAreListedAndReported() {
     String sealed = ENTRY.replaceFirst("'descriptor':\\{.*?}", "'withheld':'sealed'");
     nexus.answer(LOG, 200, "{'entries':[" + sealed + "],'next':8,'newest':7}");
     Result result = shell.run("operator log");
@@ -51,7 +51,7 @@ class OperatorLogTest {
   }
 
   @Test
-  void theReasonOfAnEntryEndsItsLine() {
+  void reasonIsPrintedAtEndOfLine() {
     String restored = ENTRY.replace("SecretWritten", "Unsealed").replace("keeps 10", "from recovery shards")
         .replace("'reason':''", "'reason':'shard 1 by a, shard 3 by b'");
     nexus.answer(LOG, 200, "{'entries':[" + restored + "],'next':8,'newest':7}");
@@ -59,7 +59,7 @@ class OperatorLogTest {
   }
 
   @Test
-  void pagesAreAskedForUpToTheNewestEntryOrTheLastOneWanted() {
+  void pagingStopsAtNewestOrRequestedEntry() {
     nexus.answer(LOG + " {'from':0,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':5,'newest':7}")
         .answer(LOG + " {'from':5,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':8,'newest':7}");
     assertThat(shell.run("operator log").out()).hasLineCount(2);
@@ -70,7 +70,7 @@ class OperatorLogTest {
   }
 
   @Test
-  void followingGoesOnWithWhatComesUntilInterrupted() throws Exception {
+  void followPrintsNewEntriesUntilInterrupted() throws Exception {
     nexus.answer(LOG, 200, "{'entries':[],'next':8,'newest':7}");
     var following = new FutureTask<>(() -> shell.run("operator log --follow"));
     Thread thread = Thread.ofVirtual().start(following);
@@ -83,7 +83,7 @@ class OperatorLogTest {
   }
 
   @Test
-  void followingWaitsForAClusterThatIsAwayForLongerThanOneCall() throws Exception {
+  void followSurvivesOutageLongerThanTimeout() throws Exception {
     String next = LOG + " {'from':8,'to':0,'kind':''}";
     nexus.answer(LOG, 200, "{'entries':[],'next':8,'newest':7}").answer(next, 503, "{'err':'state_not_ready'}");
     var following = new FutureTask<>(() -> shell.run("operator log --follow --timeout 2s"));
@@ -106,7 +106,7 @@ class OperatorLogTest {
       operator log -f yaml         | this command does not support YAML; use -f json for one object per line.
       operator log --follow --to 3 | --follow cannot be used with --to.
       """)
-  void aMistakeIsOneSentence(String command, String message) {
+  void invalidArgumentsFailBeforeConnecting(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(shell.connections).hasValue(0);
   }

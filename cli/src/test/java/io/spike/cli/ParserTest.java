@@ -29,7 +29,7 @@ class ParserTest {
   @ParameterizedTest
   @ValueSource(strings = {"get x -v 3", "get -v 3 x", "get -v3 x", "get --version 3 x", "get --version=3 x",
       "get --version 3 x -v 3"})
-  void aFlagStandsAnywhereAndMayRepeatItsValue(String line) throws CommandException {
+  void flagIsAcceptedInAnyPositionAndForm(String line) throws CommandException {
     Parsed parsed = parse(line);
     assertThat(parsed.value("--version", "0")).isEqualTo("3");
     assertThat(parsed.arguments()).containsExactly("x");
@@ -37,12 +37,12 @@ class ParserTest {
   }
 
   @Test
-  void aValueMayBeginWithAHyphen() throws CommandException {
+  void valueMayStartWithHyphen() throws CommandException {
     assertThat(parse("get -v -1 x").value("-v", "0")).isEqualTo("-1");
   }
 
   @Test
-  void anEmptyValueIsTakenWhereItMeansSomethingAlone() throws CommandException {
+  void emptyValueIsAcceptedOnlyWhereDeclared() throws CommandException {
     Command run = Command.named("run", "").with(Flag.value("NAME", "", "--tenant").orEmpty())
         .with(Flag.value("N", "", "-n", "--number"));
     assertThat(Parser.parse(run, new String[]{"--tenant", ""}).value("--tenant", "x")).isEmpty();
@@ -53,17 +53,17 @@ class ParserTest {
   }
 
   @Test
-  void aRepeatedFlagKeepsAllItsValues() throws CommandException {
+  void repeatableFlagKeepsAllValues() throws CommandException {
     assertThat(parse("get --addr a x --addr=b").values("--addr")).containsExactly("a", "b");
   }
 
   @Test
-  void aLoneHyphenIsAnArgumentAndADoubleOneEndsTheFlags() throws CommandException {
+  void singleHyphenIsArgumentAndDoubleEndsFlags() throws CommandException {
     assertThat(parse("get - -- -v --").arguments()).containsExactly("-", "-v", "--");
   }
 
   @Test
-  void aFlagThatWasNotGivenIsAbsent() throws CommandException {
+  void omittedFlagIsAbsent() throws CommandException {
     Parsed parsed = parse("get x");
     assertThat(parsed.has("--quiet")).isFalse();
     assertThat(parsed.value("--version", "7")).isEqualTo("7");
@@ -83,13 +83,13 @@ class ParserTest {
       --help get       | flag '--help' has no effect on 'top get'
       --version        | unknown flag '--version' for 'top'
       """)
-  void whatIsWrongIsNamed(String line, String message) {
+  void parseErrorsNameFlagOrCommand(String line, String message) {
     assertThatThrownBy(() -> parse(line)).isInstanceOf(CommandException.class).hasMessageStartingWith(message)
         .hasMessageNotContaining("val;");
   }
 
   @Test
-  void valuesAreHadAsNumbersAndListsAndDefaultsCountWhereNothingIsGiven() throws CommandException {
+  void typedAccessorsParseValuesAndApplyDefaults() throws CommandException {
     Command run = Command.named("run", "").with(Flag.value("N", "", "--n").withDefault("1,2").commaSeparated())
         .with(Flag.value("X", "", "--x").withDefault(3)).with(Flag.value("FILE", "", "--file"));
     Parsed nothing = Parser.parse(run, new String[0]);

@@ -58,7 +58,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void createPutsAPolicyThatMustNotExist() {
+  void createFailsIfPolicyExists() {
     nexus.answer(PUT, 200, "{}");
     String command = "policy create --name p1 --spiffeid-pattern ^spiffe://a/.*$ --path-pattern ^db/.*$ --permissions read,write";
     assertDone(shell.run(command), "Policy created successfully.\n");
@@ -74,7 +74,7 @@ class PolicyCommandsTest {
 
   /** What the multi-tenancy guide of SPIKE has people type. */
   @Test
-  void aTemplateSaysWhatATenantsPoliciesSayAndFlagsWin() {
+  void createUsesTemplateAndFlagsOverrideIt() {
     nexus.answer(PUT, 200, "{}");
     shell.environment.put("SPIKE_TRUST_ROOT", "example.org");
     assertDone(shell.run("policy create --template tenant-workload-read --tenant pepsi"),
@@ -94,7 +94,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void whatIsWrongWithAPolicyIsSaidBeforeAServerIsAsked() {
+  void invalidArgumentsFailBeforeConnecting() {
     assertThat(shell.run("policy create --name p1").err()).isEqualTo("Error: All flags are required.\n"
         + "  --spiffeid-pattern is missing\n  --path-pattern is missing\n  --permissions is missing\n");
     String rest = " --spiffeid-pattern ^spiffe://a$ --path-pattern ^db$ --permissions ";
@@ -112,7 +112,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void getShowsAPolicyInSpikesForms() {
+  void getPrintsUpstreamFormats() {
     nexus.answer(GET, 200, P1);
     assertDone(shell.run("policy get p1"),
         "POLICY DETAILS\n=============\n\nName: p1\nSPIFFE ID Pattern: ^spiffe://a/.*$\n"
@@ -139,14 +139,14 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void getShowsOneVersionWhereItIsNamed() {
+  void getShowsRequestedVersion() {
     nexus.answer(GET + " {'id':'p1','version':3}", 200, P1);
     assertThat(shell.run("policy get p1 --version 3").out()).startsWith("POLICY DETAILS\n=============\n\nName: p1\n");
     assertThat(shell.run("policy get p1 -v x").err()).isEqualTo("Error: Invalid version number: x\n");
   }
 
   @Test
-  void historyHasAllPages() {
+  void historyPrintsAllPages() {
     String history = "/v1/acl/history";
     String admin = "'time':'2026-01-02T03:05:00Z','actor':'spiffe://a/admin'}";
     nexus.answer(history + " {'name':'p1','from':0}", 200, "{'changes':[{'version':12,'deleted':true,'position':'1.57',"
@@ -192,7 +192,7 @@ class PolicyCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"y,true", "Y,true", "yes,false", "n,false", "'',false"})
-  void deleteAsksAndDeletesTheVersionThatItSaw(String input, boolean deletes) {
+  void deletePromptsAndUsesCas(String input, boolean deletes) {
     nexus.answer(GET, 200, P1).answer(DELETE, 200, "{}");
     shell.input = (input + "\n").getBytes(UTF_8);
     assertDone(shell.run("policy delete p1"), "Are you sure you want to delete policy 'p1'? (y/N): "
@@ -202,7 +202,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void applyWritesWhatDiffersOfFilesAndDirectories() throws IOException {
+  void applyWritesOnlyChangedPolicies() throws IOException {
     file("policies/p1.yaml",
         "name: p1\nspiffeidPattern: '^spiffe://a/.*$'\npathPattern: ^db/.*$\npermissions: [read, write]\n");
     file("policies/deep/p2.json",
@@ -230,7 +230,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void allDocumentsAndLinkedFilesCountOnce() throws IOException {
+  void applyReadsAllDocumentsAndDeduplicatesSymlinks() throws IOException {
     String p1 = "name: p1\nspiffeidPattern: ^spiffe://a/.*$\npathPattern: ^db/.*$\npermissions: [read, write]\n";
     String p2 = "name: p2\nspiffeidPattern: ^spiffe://b$\npathPattern: ^api$\npermissions: [super]\n";
     file("p1.yaml", "---\n" + p1 + "---\n" + p2 + "---\n");
@@ -244,7 +244,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void pruneShowsAsksAndDeletesWhatNoFileNames() throws IOException {
+  void pruneDeletesUnlistedPoliciesAfterConfirmation() throws IOException {
     file("p1.yaml", "name: p1\nspiffeidPattern: ^spiffe://a/.*$\npathPattern: ^db/.*$\npermissions: [read, write]\n");
     nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").answer(DELETE, 200, "{}");
     String shown = "- p2\n    - spiffeidPattern: ^spiffe://b$\n    - pathPattern: ^api$\n    - permissions: super\n";
@@ -260,7 +260,7 @@ class PolicyCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"get p1 -f yaml,1", "get p1 -f json,1", "list -f yaml,2", "list -f json,2"})
-  void printedPoliciesAreValidInputAndMeanTheSame(String command, int count) {
+  void printedPoliciesReapplyUnchanged(String command, int count) {
     nexus.answer(GET, 200, P1).answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
     shell.input = shell.run("policy " + command).out().getBytes(UTF_8);
     Result unchanged = shell.run("policy apply -f - --dry-run");
@@ -276,14 +276,14 @@ class PolicyCommandsTest {
       ~~name: p~effect: deny~    | -, line 3: unknown field 'effect'
       []                         | -: is empty; expected a policy
       """)
-  void anErrorInAPolicyFileNamesItsLine(String text, String message) {
+  void policyFileErrorNamesLine(String text, String message) {
     shell.input = text.replace('~', '\n').getBytes(UTF_8);
     assertThat(shell.run("policy apply -f -").err()).contains(message);
     assertThat(nexus.requests).isEmpty();
   }
 
   @Test
-  void aBadFileIsNamedAndNothingIsSent() throws IOException {
+  void invalidFileFailsBeforeConnecting() throws IOException {
     file("p.yaml", "name: p\nspiffeidPattern: \"^spiffe://a\\.b$\"\n");
     assertThat(shell.run("policy apply -f p.yaml").err())
         .startsWith("Error: " + directory.resolve("p.yaml") + ", line 2: invalid YAML: ");
@@ -307,7 +307,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void explainNamesTheDecidingPolicyAndItsExitCodeSaysWhetherItAllows() {
+  void explainNamesDecidingPolicyAndSetsExitCode() {
     String explain = "/v1/acl/explain";
     String ask = "policy explain --spiffeid spiffe://a/b --path db/x --action read";
     String p1 = "{'name':'p1','version':3,'position':'1.42'}";
@@ -343,7 +343,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void lintLooksAtWhatIsInForceOrInFilesAndExitsWithOneWhereItFindsSomething() throws IOException {
+  void lintChecksStoredOrFilePolicies() throws IOException {
     nexus.answer(LINT, 200, "{'findings':[],'unchecked':0}");
     assertDone(shell.run("policy lint"), "");
     assertThat(nexus.requests).containsExactly(LINT + " {'policies':[]}");
@@ -361,7 +361,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void createWarnsIfTheCallerMayNotLint() {
+  void createWarnsIfLintIsDenied() {
     nexus.answer(PUT, 200, "{}").answer(LINT, 401, "{'err':'access_unauthorized'}");
     Result result = shell
         .run("policy create --name p --spiffeid-pattern spiffe://a --path-pattern db --permissions read");
@@ -370,7 +370,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void whatLintWouldFindIsSaidWithEveryPolicyAndStrictlyRefused() throws IOException {
+  void lintFindingsWarnOrFailWithStrict() throws IOException {
     file("p1.yaml", "name: p1\nspiffeidPattern: ^spiffe://a.b$\npathPattern: ^db/.*$\npermissions: [read]\n");
     nexus.answer(PUT, 200, "{}").answer(LIST, 200, "{'policies':[]}").answer(LINT, 200,
         "{'findings':[{'policy':'p1','rule':'unescaped-dot','text':'a dot'}],'unchecked':0}");

@@ -88,7 +88,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void theFileHasTheBoundsWhatWasFoundAndAllElseAndNothingCanBeLeftOut() throws Exception {
+  void proofVerifiesAndDetectsOmissions() throws Exception {
     long answers = log.answered();
     nexus.answer(QUERY, 200, page(record(answers, 0), "n", 4, answers))
         .answer(QUERY + " {'path':'db/creds','from':4,'after':'n','limit':100}", 200,
@@ -118,7 +118,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void theFileTakesThePlaceOfAnEarlierOneForItsOwnerAloneAndItsLimitIsSaid() throws Exception {
+  void proofReplacesFileOnlyOnSuccess() throws Exception {
     Files.writeString(Path.of(file), "earlier");
     Files.setPosixFilePermissions(Path.of(file), PosixFilePermissions.fromString("rw-r--r--"));
     nexus.answer(QUERY, 200, page("", "", 4, 5)).answer("/v1/audit/span", 500, "");
@@ -136,7 +136,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void withoutAFileThereIsNothingToProve() throws Exception {
+  void pythonVerifierRequiresFile() throws Exception {
     for (List<String> flags : List.of(List.<String>of(), List.of("--removed"))) {
       List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key()));
       command.addAll(flags);
@@ -146,7 +146,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void anEntryWithoutWhatItTellsIsAcceptedOnlyWhereOneSaysSo() throws Exception {
+  void expiredRecordsRequireRemovedFlag() throws Exception {
     long answers = log.answered();
     log.expire(answers);
     Files.writeString(Path.of(file), log.span(answers, answers));
@@ -159,7 +159,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void whatIsSaidToBeFoundMustBeThere() throws Exception {
+  void verifyRejectsNonMatchingOrDuplicateResults() throws Exception {
     long answers = log.answered();
     AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, answers).getBytes(UTF_8));
     for (AuditFindings.Found wrong : List.of(new AuditFindings.Found(2, 0), new AuditFindings.Found(answers + 1, 0),
@@ -184,7 +184,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void aQueryOverTooManyEntriesIsRefusedWithTheWayToNarrowIt() {
+  void proveRejectsOversizedRangeAndCounts() {
     nexus.answer(QUERY, 200, page("", "n", 7, 1007));
     assertThat(shell.run("audit", "query", "--prove", file)).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: the query covers 1001 log entries (7 to 1007), but a proof is limited to 1000; narrow it with --since"

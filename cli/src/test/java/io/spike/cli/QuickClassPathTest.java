@@ -20,7 +20,7 @@ class QuickClassPathTest {
       .compile(".*(/(store|server|raft|nexus|keeper)/target/|/spike-(store|server|raft|nexus|keeper)-).*");
 
   @Test
-  void all_commands_can_be_declared_without_the_servers_classes() throws Exception {
+  void commandTreeBuildsWithoutServerClasses() throws Exception {
     try (QuickLoader loader = new QuickLoader()) {
       Object whole = loader.loadClass("io.spike.cli.CommandTree").getMethod("whole").invoke(null);
 
@@ -30,7 +30,7 @@ class QuickClassPathTest {
   }
 
   @Test
-  void a_command_loads_no_other_command_and_no_other_group() throws Exception {
+  void commandLoadsNoOtherCommands() throws Exception {
     try (QuickLoader loader = new QuickLoader()) {
       Method forArguments = loader.loadClass("io.spike.cli.CommandTree").getDeclaredMethod("forArguments",
           String[].class);

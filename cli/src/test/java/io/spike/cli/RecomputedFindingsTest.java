@@ -83,7 +83,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void theIndexsResultIsAcceptedAndOneWithARecordLessOrMoreIsNot() throws Exception {
+  void verifiersAcceptOnlyExactIndexResult() throws Exception {
     log.answered();
     log.policies();
     log.tenantActivity();
@@ -134,7 +134,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void bothVerifiersPrintTheLoginOfAProofAsText() throws Exception {
+  void verifiersPrintEscapedLogin() throws Exception {
     log.tenantActivity();
     long write = log.found(List.of(AuditQuery.EVERYTHING.withLogin(Bundles.LOGIN)), directory.resolve("index"))
         .getFirst().stream().mapToLong(Found::sequence).min().orElseThrow();
@@ -152,7 +152,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void aSpanThatWasCutOrLacksTheNameOfATenantProvesNoEmptyResult() throws Exception {
+  void truncatedOrUnnamedSpanCannotProveEmptyResult() throws Exception {
     String query = "--path 'tenants/pepsi/db/creds' --from 4 --to 6";
     AuditSpan span = span(4, 6);
     AuditSpan nameless = new AuditSpan(AuditSpan.FORMAT, span.logKey(), span.checkpoint(), 4, span.beside(),
@@ -167,7 +167,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void findingsOfTheFirstFormatAreRecomputedToo() throws Exception {
+  void firstFormatFindingsAreRecomputed() throws Exception {
     long answers = log.answered();
     AuditSpan span = span(1, answers);
     String query = "--path 'db/creds' --outcome 'done' --from '1.1' --to '1.9999'";
@@ -187,7 +187,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void removedAcceptsOnlyWhatTheLogRemoved() throws Exception {
+  void removedFlagAcceptsOnlyLoggedRemovals() throws Exception {
     long expired = log.answered();
     long kept = log.answered(3);
     expect(REJECTED, stripped(span(expired, expired), 0, true));

@@ -34,7 +34,7 @@ class RendererTest {
       "\u00e4", "\033", "{", "|");
 
   @Test
-  void yamlIsIndentedAsTheStyleRequires() {
+  void yamlIndentationFollowsStyle() {
     Fields document = new Fields().add("at", Instant.EPOCH).add("nodes",
         List.of(new Fields().add("use", Map.of("n", 1)).add("none", null)));
 
@@ -63,7 +63,7 @@ class RendererTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JSON", "YAML"})
-  void aStreamedListEqualsTheCompleteList(Format format) {
+  void streamedListEqualsCompleteList(Format format) {
     for (List<Object> list : List.of(List.of(), List.<Object>of("a", Map.of("b", List.of(1, 2))))) {
       assertThat(render(format, Style.DEFAULT, renderer -> {
         list.forEach(element -> renderer.element(element, RendererTest::noText));

@@ -151,7 +151,7 @@ class SecretCommandsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("outputs")
-  void aCommandSendsOneRequestAndPrintsAsSpikeDoes(String command, String target, String answer, String out,
+  void commandSendsOneRequestAndPrintsUpstreamFormat(String command, String target, String answer, String out,
       String body) {
     nexus.answer(target, 200, answer);
     Result result = shell.run(command);
@@ -188,7 +188,7 @@ class SecretCommandsTest {
       secret get a       | 401 | {'data':null,'err':'access_unauthorized'} | 3 | Unauthorized access.
       secret get a -v -1 | 404 | {'data':null,'err':'api_not_found'}    | 4 | Resource not found.
       """)
-  void aFailureHasSpikesSentenceAndOurExitCode(String command, int status, String answer, int exitCode,
+  void getFailurePrintsUpstreamMessageAndExitCode(String command, int status, String answer, int exitCode,
       String message) {
     nexus.answer(GET, status, answer);
     Result result = shell.run(command);
@@ -204,7 +204,7 @@ class SecretCommandsTest {
       429 | 7 | Error: Quota exceeded: 127.0.0.1:PORT responded with status 429.
       500 | 2 | Error: Failed to connect to SPIKE Nexus: 127.0.0.1:PORT responded with status 500.
       """)
-  void otherRefusalsNameTheNodeAndTheStatus(int status, int exitCode, String message) {
+  void otherErrorsNameNodeAndStatus(int status, int exitCode, String message) {
     nexus.answer(WRITE, status, "{'err':'x'}");
     assertThat(shell.run("secret put a k=v")).isEqualTo(
         new Result(exitCode, "", message.replace("PORT", Integer.toString(nexus.address().getPort())) + "\n"));
@@ -212,7 +212,7 @@ class SecretCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"sealed, 6", "no-leader, 6", "uninitialized, 6", "lagging, 6", "overloaded, 2", "timeout, 2"})
-  void aClusterThatIsNotReadyUntilTheTimeoutIsSaidWithItsReason(String reason, int exitCode) {
+  void notReadyErrorIncludesReason(String reason, int exitCode) {
     nexus.answer(NAMES, 503, "{'names':[],'next':'','err':'state_not_ready'}", "X-Spike-Reason", reason);
     Result result = shell.run("secret list --timeout 1s");
     assertThat(result.exitCode()).isEqualTo(exitCode);
@@ -221,7 +221,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void aWriteWhoseOutcomeIsUnknownSaysHowToRepeatItSafely() {
+  void unknownWriteOutcomeSuggestsSafeRetry() {
     nexus.answer(WRITE, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
     assertThat(shell.run("secret put a k=v --timeout 1s --request-id again").err())
         .contains("the write may have been applied: retry it safely with --request-id again");
@@ -230,7 +230,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void theRequestIdGivenIsSent() {
+  void givenRequestIdIsSent() {
     nexus.answer(WRITE, 200, WRITTEN);
     shell.run("secret put a k=v --request-id mine");
     assertThat(nexus.requestIds).containsExactly("mine");
@@ -244,14 +244,14 @@ class SecretCommandsTest {
       secret get a --consistency=at-least=1.9            | null at-least=1.9
       secret list --consistency linearizable             | null null
       """)
-  void readsSayAsOfWhenAndHowCurrent(String command, String mode) {
+  void readsSendAsOfAndConsistencyHeaders(String command, String mode) {
     nexus.answer(GET, 200, TWO_KEYS).answer(NAMES, 200, TWO_NAMES).answer(DETAILS, 200, TWO_VERSIONS);
     assertThat(shell.run(command).exitCode()).isEqualTo(ExitCode.OK);
     assertThat(nexus.modes).containsExactly(mode);
   }
 
   @Test
-  void anErasedValueIsSaidToBeGoneAndNotToBeUnknown() {
+  void erasedValueIsReportedAsGone() {
     nexus.answer(GET, 410, "{'data':null,'err':'value_erased'}", "X-Spike-Message", "its value was erased since");
     assertThat(shell.run("secret get a --as-of 1.7")).isEqualTo(new Result(ExitCode.CONFLICT, "",
         "Error: The requested data is no longer available: 127.0.0.1:" + nexus.address().getPort()
@@ -305,7 +305,7 @@ class SecretCommandsTest {
       run a                          | specify secret paths, then -- and the program, for example: spike run app/db -- ./server --port 80
       run -- a                       | specify secret paths, then -- and the program, for example: spike run app/db -- ./server --port 80
       """)
-  void aMistakeIsOneSentenceAndNothingIsSent(String command, String message) {
+  void invalidArgumentsFailBeforeConnecting(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(shell.connections).hasValue(0);
   }
@@ -314,7 +314,7 @@ class SecretCommandsTest {
   @CsvSource({"'secret\n', secret", "secret, secret", "'secret\n\n', 'secret\n\n'", "'secret\r\n', secret", "'', ''",
       "'\n', ''", "'two\nlines\n', 'two\nlines\n'", "'two\r\nlines\r\n', 'two\r\nlines\r\n'",
       "'two\nlines', 'two\nlines'"})
-  void theNewlineBehindASingleLineIsRemovedAndNothingElse(String input, String value) {
+  void trailingNewlineIsStrippedOnlyFromSingleLine(String input, String value) {
     nexus.answer(WRITE, 200, WRITTEN);
     shell.input = input.getBytes(UTF_8);
     assertThat(shell.run("secret put a k=- j=1").exitCode()).isEqualTo(ExitCode.OK);
@@ -325,7 +325,7 @@ class SecretCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"secret\n", "secret\r\n", "\n", "", "secret", "two\nlines\n",
       "-----BEGIN KEY-----\nab==\n-----END KEY-----\n"})
-  void withRawAValueGoesInAndComesOutToTheByte(String value, @TempDir Path directory) throws IOException {
+  void rawValueRoundTripsExactly(String value, @TempDir Path directory) throws IOException {
     String json = value.replace("\n", "\\n").replace("\r", "\\r");
     nexus.answer(WRITE, 200, WRITTEN).answer(GET, 200, "{'data':{'k':'" + json + "'}}");
     shell.directory = directory;
@@ -342,14 +342,14 @@ class SecretCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"'', '\n'", "one, 'one\n'", "'two\nlines\n', 'two\nlines\n'", "'two\nlines', 'two\nlines\n'"})
-  void whatIsPrintedEndsWithOneNewline(String value, String printed) {
+  void printedValueEndsWithOneNewline(String value, String printed) {
     nexus.answer(GET, 200, "{'data':{'k':'" + value.replace("\n", "\\n") + "'}}");
     assertThat(shell.run("secret get a k").out()).isEqualTo(printed);
     assertThat(shell.run("secret get a").out()).isEqualTo("k: " + printed);
   }
 
   @Test
-  void keysAndValuesComeFromAJsonObject() {
+  void putReadsJsonObject() {
     nexus.answer(WRITE, 200, WRITTEN);
     shell.input = "\ufeff{\n  \"user\": \"\u00e4\\n\",\r\n  \"port\": 5432.0, \"tls\": true}\n".getBytes(UTF_8);
     assertThat(shell.run("secret put a - tls=no").out()).isEqualTo("OK\n");
@@ -364,7 +364,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void aValueComesFromAFile(@TempDir Path directory) throws IOException {
+  void putReadsValueFromFile(@TempDir Path directory) throws IOException {
     nexus.answer(WRITE, 200, WRITTEN);
     Path file = Files.writeString(directory.resolve("value"), "from file\n");
     assertThat(shell.run("secret", "put", "a", "k=@" + file).exitCode()).isEqualTo(ExitCode.OK);
@@ -372,7 +372,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void bytesThatAreNotTextAreRefused() {
+  void putRejectsInvalidUtf8() {
     shell.input = new byte[]{(byte) 0xff, (byte) 0xfe};
     assertThat(shell.run("secret put a k=-").err())
         .isEqualTo("Error: the value of 'k' is not valid UTF-8; store binary files with k=@base64:FILE"
@@ -380,14 +380,14 @@ class SecretCommandsTest {
   }
 
   @Test
-  void aValueLongerThanTheLimitIsRefusedWithIt() {
+  void putRejectsOversizedValue() {
     shell.input = new byte[1024 * 1024 + 1];
     assertThat(shell.run("secret put a k=-").err())
         .isEqualTo("Error: the value of 'k' is longer than 1048576 bytes.\n");
   }
 
   @Test
-  void valuesOnTheCommandLineAreWarnedAboutOnATerminalOnly() {
+  void commandLineValuesWarnOnlyOnTerminal() {
     nexus.answer(WRITE, 200, WRITTEN);
     assertThat(shell.run("secret put a k=canary").err()).isEmpty();
     shell.terminal = true;
@@ -399,7 +399,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void valuesOnTheCommandLineCanBeForbidden() {
+  void commandLineValuesCanBeForbidden() {
     shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
     Result result = shell.run("secret put a k=canary");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -410,13 +410,13 @@ class SecretCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-f h", "-f p", "-f plain", "-f human", "--format=h", "-fh"})
-  void allNamesOfAFormatMeanTheSame(String flag) {
+  void formatAliasesAreEquivalent(String flag) {
     nexus.answer(NAMES, 200, TWO_NAMES);
     assertThat(shell.run("secret list " + flag).out()).isEqualTo("- a\n- b/c\n");
   }
 
   @Test
-  void aNodeThatIsGoneIsNamed() throws IOException {
+  void connectionErrorNamesNode() throws IOException {
     FakeNexus gone = FakeNexus.started();
     URI address = gone.address();
     gone.close();
@@ -426,7 +426,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void spikesVariableIsTheTimeoutWhereNoFlagGivesOne() {
+  void timeoutFlagOverridesEnvironment() {
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", "soon");
     assertThat(shell.run("secret list").err())
         .startsWith("Error: SPIKE_HTTP_CLIENT_TIMEOUT: 'soon' is not a valid duration");
@@ -435,7 +435,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void putSaysWhatTheNewVersionLacksAndWhichSecretItMayHaveMeant() {
+  void putWarnsAboutDroppedKeysAndSimilarPaths() {
     nexus.answer(WRITE, 200, "{'version':3,'lostKeys':['host','user'],'neighbours':['/a','a/']}");
     assertThat(shell.run("secret put a k=v")).isEqualTo(new Result(ExitCode.OK, "OK\n",
         """
@@ -446,7 +446,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void patchSaysWhichKeysWereNotThereToBeRemoved() {
+  void patchReportsMissingKeys() {
     nexus.answer(WRITE, 200, "{'version':3,'lostKeys':[],'missingKeys':['pasword'],'neighbours':[]}");
     assertThat(shell.run("secret patch a --remove pasword")).isEqualTo(new Result(ExitCode.OK, "OK\n",
         "spike: keys to remove were not found: pasword\n"));
@@ -461,7 +461,7 @@ class SecretCommandsTest {
       secret undelete a -v 5 --cas 6      | /v1/secrets/undelete | {'path':'a','versions':[5],'cas':6}
       secret destroy a --all --cas 6      | /v1/secrets/destroy  | {'path':'a','versions':[0],'all':true,'cas':6}
       """)
-  void whoLosesACheckAndSetLearnsTheNumberThatIsCurrent(String command, String target, String body) {
+  void casConflictReportsCurrentVersion(String command, String target, String body) {
     nexus.answer(target, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "7");
     assertThat(shell.run(command))
         .isEqualTo(new Result(ExitCode.CONFLICT, "", "Error: Check-and-set failed: the current version is 7.\n"));
@@ -469,20 +469,20 @@ class SecretCommandsTest {
   }
 
   @Test
-  void deleteSaysWhatReadersGetFromNowOn() {
+  void deleteReportsNewCurrentVersion() {
     nexus.answer(DELETE, 200, "{'currentVersion':1}").answer(DESTROY, 200, "{'currentVersion':0}");
     assertThat(shell.run("secret delete a").err()).isEqualTo("spike: the current version is now 1\n");
     assertThat(shell.run("secret destroy a --all").err()).isEqualTo("spike: the secret now has no current version\n");
   }
 
   @Test
-  void aSecretThatIsNotThereNamesItsNeighbour() {
+  void missingSecretSuggestsSimilarPath() {
     nexus.answer(GET, 404, "{'data':null,'err':'api_not_found'}", "X-Spike-Neighbour", "%2Fa%2Fb%C3%A4");
     assertThat(shell.run("secret get a/bä").err()).isEqualTo("Error: Resource not found; did you mean '/a/bä'?\n");
   }
 
   @Test
-  void noFurtherPageIsAskedForOnceNobodyReadsTheNames() {
+  void listStopsPagingWhenStdoutCloses() {
     nexus.answer(NAMES, 200, "{'names':[{'path':'a'}],'next':'a'}");
     shell.unread = true;
     assertThat(shell.run("secret list").exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -490,7 +490,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void aVersionBehindTheHundredThatAreDescribedIsOnRecordToo() {
+  void metadataGetFindsVersionBeyondNewestHundred() {
     String described = IntStream.rangeClosed(0, 99).mapToObj(i -> "{'version':" + (300 - i)
         + ",'state':'live','restorable':false,'createdTime':'2026-01-02T03:04:06Z','endedTime':null,'writtenBy':'','keys':[]}")
         .collect(Collectors.joining(","));
@@ -508,7 +508,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void namesArePrintedPageByPageInOneList() {
+  void listJoinsAllPages() {
     String all = "{'prefix':'','deep':true}";
     nexus.answer(NAMES, 200, "{'names':[{'path':'a'}],'next':'a'}")
         .answer(NAMES + " {'prefix':'','deep':true,'after':'a'}", 200, "{'names':[],'next':'b'}")
@@ -526,7 +526,7 @@ class SecretCommandsTest {
       secret find B                | {'prefix':'','deep':true,'contains':'B'}           | - b/c/^- b/d^
       secret find b --deleted -f y | {'prefix':'','deep':true,'contains':'b','withDeleted':true} | - path: b/c/^  deleted: false^- path: b/d^  deleted: true^
       """)
-  void aFolderAndATextAreLookedFor(String command, String body, String out) {
+  void listAndFindSendFilters(String command, String body, String out) {
     boolean deleted = command.contains("--deleted");
     nexus.answer(NAMES, 200,
         "{'names':[{'path':'b/c/','folder':true},{'path':'b/d','deleted':" + deleted + "}],'next':''}");
@@ -536,7 +536,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void whereNothingIsSeenTheServerSaysWhetherAnythingMayBe() {
+  void emptyListIsDistinguishedFromDenial() {
     nexus.answer(NAMES, 200, "{'names':[],'next':''}").answer(LIST, 200, "{'keys':[]}");
     assertThat(shell.run("secret list").out()).isEqualTo("No secrets found.\n");
     assertThat(shell.run("secret list -f json").out()).isEqualTo("[]\n");
@@ -547,7 +547,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void severalSecretsComeWithOneCommand() {
+  void getReadsMultiplePaths() {
     nexus.answer(GET + " {'path':'a'}", 200, TWO_KEYS).answer(GET + " {'path':'b'}", 200, "{'data':{'user':'x\\ny'}}")
         .answer(GET + " {'path':'c'}", 404, "{'data':null,'err':'api_not_found'}");
     assertThat(shell.run("secret get --paths b a -k user").out()).isEqualTo("x\ny\napp\n");

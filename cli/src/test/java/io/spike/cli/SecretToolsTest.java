@@ -57,7 +57,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void moveToAnInvalidNewPathChangesNothing() {
+  void moveToInvalidPathChangesNothing() {
     nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y '}],'next':''}");
     secret("a/y ", 1, "{'k':'v'}", "{}");
 
@@ -69,7 +69,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void applyDryRunRejectsAnInvalidNewPath() {
+  void applyDryRunRejectsInvalidPath() {
     nexus.answer(Routes.SECRETS_TYPED_READ, 404, NOT_FOUND);
     shell.input = "{'tenants':{'t':{'clusters':{'c':{'global_secrets':{'db ':{'type':'raw','value':'v'}}}}}}}"
         .replace('\'', '"').getBytes(UTF_8);
@@ -85,7 +85,7 @@ class SecretToolsTest {
       "notBefore,2999-01-01T00:00:00Z,'',State:   not yet valid",
       "expirationDate,2999-01-01T00:00:00Z,'',Expires: 2999-01-01 00:00:00 UTC",
       "expirationDate,2020-01-01T00:00:00Z,' --as-of 2019-06-01',State:   live"})
-  void metadataShowsTheValidityPeriod(String field, String time, String flags, String expected) {
+  void metadataShowsValidityPeriod(String field, String time, String flags, String expected) {
     nexus.answer(Routes.SECRETS_DETAILS, 200, "{'path':'a/x','currentVersion':1,'attributes':{'type':'raw','" + field
         + "':'" + time + "'},'versions':[{'version':1,'state':'live','createdTime':'2019-01-01T00:00:00Z'}]}");
 
@@ -93,7 +93,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aMoveWritesMetadataThenValuesThenDeletesTheSourceWithCheckAndSet() {
+  void moveWritesDestinationThenDeletesSourceWithCas() {
     secret("a/x", 3, "{'n':1.10}", "{'maxVersions':5,'deleteVersionAfter':'1h0m0s','customMetadata':{'o':'me'}}");
 
     Shell.Result result = shell.run("secret move a/x b/");
@@ -108,7 +108,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void oneDestinationThatDiffersPreventsAllWritesUnlessOverwritten() {
+  void conflictingDestinationBlocksAllWritesWithoutOverwrite() {
     secret("b/y", 7, "{'k':'other'}", "{'customMetadata':{'stale':'1'}}");
 
     Shell.Result refused = shell.run("secret copy -r a b");
@@ -124,7 +124,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void metadataOnAnEmptyDestinationIsNotReplacedSilently() {
+  void copyDoesNotSilentlyReplaceDestinationMetadata() {
     secret("b", 0, "null", "{'casRequired':true}");
 
     assertThat(shell.run("secret copy a/x b").err()).contains("b (metadata only)");
@@ -133,7 +133,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aFailedCopyKeepsItsSourceAndTheReportSaysWhatWasDone() {
+  void failedMoveKeepsSourceAndReportsProgress() {
     nexus.answer(WRITE + " {'path':'b/y','data':{'k':'hidden'},'cas':0}", 401, DENIED);
 
     Shell.Result result = shell.run("secret move -r a b");
@@ -146,7 +146,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aSecondRunFinishesWhatTheFirstBegan() {
+  void rerunSkipsIdenticalDestinations() {
     secret("b/x", 1, "{'n':1.10}", "{}");
 
     assertThat(shell.run("secret copy -r a/ b/").out())
@@ -157,7 +157,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void copyingAVersionThatVaultClientsCannotReadIsPointedOut() {
+  void copyWarnsIfNewestVersionIsDeleted() {
     nexus.answer(READ_METADATA + " {'path':'a/x'}", 200, "{'currentVersion':3,'newestVersion':4}");
 
     assertThat(shell.run("secret copy -r a b --dry-run").err())
@@ -165,7 +165,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aMoveKeepsItsSourceIfTheIdenticalDestinationHasChangedSinceThePlan() {
+  void moveKeepsSourceIfDestinationChangedAfterPlanning() {
     secret("b/x", 1, "{'n':1.10}", "{}");
     nexus.onRequest(request -> {
       if (request.startsWith(READ + " {'path':'b/x'"))
@@ -182,7 +182,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aWorkloadSecretIsCopiedInOneWriteWithItsBindingOrNotAtAll() {
+  void copyKeepsWorkloadBindingAtomically() {
     bind("a/x", 3);
     nexus.answer(Routes.SECRETS_TYPED_WRITE, 200, "{}");
 
@@ -193,7 +193,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aSourceThatWasBoundSinceThePlanIsNotCopied() {
+  void copyFailsIfSourceIsBoundAfterPlanning() {
     nexus.onRequest(request -> {
       if (request.startsWith(READ + " {'path':'a/x'"))
         bind("a/x", 3);
@@ -204,7 +204,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void anAttributeUpdateIsMergedAgainAfterAConflict() {
+  void attributeUpdateMergesAgainAfterConflict() {
     nexus.answer(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}").onRequest(request -> {
       if (request.startsWith(Routes.SECRETS_TYPED_WRITE))
         bind("b", 1);
@@ -217,7 +217,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aBoundDestinationIsNeitherUnboundNorRebound() {
+  void overwriteNeverChangesDestinationBinding() {
     secret("b", 7, "{'k':'other'}", "{}");
     bind("b", 7);
     assertThat(shell.run("secret copy a/x b --overwrite").err()).contains("b is bound to spiffe://a/b",
@@ -232,7 +232,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aPutThatLosesTheRaceForANewPathStillRequiresCheckAndSet() {
+  void putLosingCreateRaceStillRequiresCas() {
     nexus.answer(Routes.SECRETS_DETAILS, 404, NOT_FOUND)
         .answer(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}")
         .onRequest(request -> {
@@ -247,7 +247,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void anExportUsesTheGivenMomentWhateverPositionTheResponsesReport() {
+  void exportUsesGivenAsOfForAllReads() {
     nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}", "X-Spike-Position", "1.99");
 
     for (String moment : List.of("1.5",
@@ -259,7 +259,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void pruningAClusterThatLooksEmptyGivesANotice() {
+  void pruneOfEmptyClusterPrintsNotice() {
     nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}");
     shell.input = "{'tenants':{'acme':{'clusters':{'prod':{}}}}}".replace('\'', '"').getBytes(UTF_8);
 
@@ -268,7 +268,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void pruneWithAnExportOfOneNamespaceListsOnlyThatNamespace() {
+  void pruneWithNamespaceExportListsOnlyThatNamespace() {
     String folder = "tenants/acme/clusters/prod/namespaces/web/";
     nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}")
         .answer(Routes.SECRETS_TYPED_READ, 200, "{'secret':{'version':1,'attributes':{},"
@@ -287,7 +287,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void pruneOfAnUnnamedNamespaceWarnsAndAsksOnATerminal(@TempDir Path directory) throws IOException {
+  void pruneOfUnlistedNamespaceWarnsAndPrompts(@TempDir Path directory) throws IOException {
     String folder = "tenants/acme/clusters/prod/namespaces/pay/";
     nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}");
     secret(folder + "secrets/db", 1, "{}", "{}");
@@ -305,7 +305,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void putWithAttributesWarnsAboutAnExpiredSecret() {
+  void putWithAttributesWarnsIfExpired() {
     nexus.answer(Routes.SECRETS_DETAILS, 404, NOT_FOUND).answer(Routes.SECRETS_TYPED_WRITE, 200,
         "{'secret':{'version':2,'attributes':{'expirationDate':'2001-01-01T00:00:00Z'}}}");
 
@@ -313,7 +313,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aSourceThatChangedDuringAMoveIsReported() {
+  void moveReportsConcurrentSourceChange() {
     nexus.answer(DELETE, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "4");
 
     Shell.Result result = shell.run("secret move a/x b");
@@ -324,7 +324,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aMoveToAParentIsRefusedIfASecretWouldStayInTheSourceFolder() {
+  void moveToParentRejectsOverlapWithSource() {
     nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/b/b/x'}],'next':''}");
 
     assertThat(shell.run("secret move -r a/b a").err()).contains("a/b/b/x would become a/b/x");
@@ -332,7 +332,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aRecursiveDeleteNeedsConfirmationAndReportsWhereItStopped() {
+  void recursiveDeletePromptsAndReportsProgress() {
     assertThat(shell.run("secret delete -r a --dry-run").out()).isEqualTo("would delete a/x\nwould delete a/y\n");
     assertThat(shell.run("secret delete -r a").exitCode()).isEqualTo(ExitCode.USAGE);
     shell.input = "n\n".getBytes(UTF_8);
@@ -346,7 +346,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aRecursiveDeleteIncludesOlderVersionsBehindAnExpiredOne() {
+  void recursiveDeleteIncludesLiveVersionsBehindExpiredOne() {
     nexus.answer(Routes.SECRETS_NAMES, 200,
         "{'names':[{'path':'a/expired','deleted':true},{'path':'a/gone','deleted':true}],'next':''}")
         .answer(Routes.SECRETS_DETAILS, 200, "{'versions':[{'version':1,'state':'live'}]}")
@@ -356,7 +356,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aDiffShowsValuesOnlyOnRequest() {
+  void diffShowsValuesOnlyOnRequest() {
     secret("b", 1, "{'same':'<','gone':'s1','port':'5','deep':{'s2':1}}", "{}");
     secret("c", 2, "{'same':'\\u003c','port':5,'deep':{'s3':1},'new':null}", "{}");
 
@@ -371,7 +371,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void aRollbackExpectsTheVersionThatWasCurrent() {
+  void rollbackUsesCasOnCurrentVersion() {
     nexus.answer(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{'n':[true]}}");
 
     assertThat(shell.run("secret rollback a/x -v 2").err())
@@ -381,7 +381,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void generatedValuesFollowTheAlphabetAndAreNotPrinted() {
+  void generatedValuesFollowAlphabetAndAreNotPrinted() {
     shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
 
     assertThat(shell.run("secret put a --generate k --generate l")).isEqualTo(new Shell.Result(0, "OK\n", ""));
@@ -423,7 +423,7 @@ class SecretToolsTest {
       export --tenant Acme                         | --tenant is not a valid tenant name
       export --cluster a/b                         | --cluster must be one path segment
       """)
-  void mistakesAreRejectedBeforeConnecting(String command, String message) {
+  void invalidArgumentsFailBeforeConnecting(String command, String message) {
     Shell.Result result = shell.run(command);
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);

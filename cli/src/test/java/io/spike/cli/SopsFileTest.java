@@ -52,7 +52,7 @@ class SopsFileTest {
   }
 
   @Test
-  void encryptedFileCanBeStoredAsAValueAndCopied(@TempDir Path directory) throws IOException {
+  void encryptedFileCanBeStoredAsValue(@TempDir Path directory) throws IOException {
     nexus.answer(Routes.SECRETS_WRITE, 200, "{'version':1,'lostKeys':[],'neighbours':[]}");
     Shell shell = nexus.shell();
     shell.directory = directory;

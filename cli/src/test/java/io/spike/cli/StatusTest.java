@@ -28,7 +28,7 @@ class StatusTest {
   }
 
   @Test
-  void theTableShowsNodesLeaderSealAndKeepers() {
+  void tableShowsNodesLeaderSealAndKeepers() {
     assertThat(status("", HEALTHY)).isEqualTo(new Result(ExitCode.OK,
         """
             Cluster   00ff
@@ -47,7 +47,7 @@ class StatusTest {
   }
 
   @Test
-  void jsonIsTheAnswerSpreadOverLines() {
+  void jsonIsIndentedResponse() {
     Result result = status(" -f json", HEALTHY);
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(result.out().replaceAll("\n *", "").replace("\": ", "\":").strip())
@@ -55,7 +55,7 @@ class StatusTest {
   }
 
   @Test
-  void yamlHasTheSameNames() {
+  void yamlUsesJsonFieldNames() {
     assertThat(status(" -f yaml", HEALTHY).out()).startsWith("clusterId: 00ff\ninitialized: true\nnodes:\n")
         .contains("    - name: nexus-2\n", "      reason: no answer within 1 s\n", "position: \"1.42\"\n",
             "leader: nexus-1\n");
@@ -65,7 +65,7 @@ class StatusTest {
   @ValueSource(strings = {"{'clusterId':'','initialized':false,'nodes':[],'keepers':[],'position':null,'leader':null}",
       "{'clusterId':'00','initialized':true,'nodes':[{'name':'n','seal':'unsealed'}],'leader':null}",
       "{'clusterId':'00','initialized':true,'nodes':[{'name':'n','seal':'sealed'}],'leader':'n'}"})
-  void aClusterThatCannotServeIsShownAndEndsWithSix(String answer) {
+  void unreadyClusterIsShownAndExitsNotReady(String answer) {
     Result result = status("", answer);
     assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_READY);
     assertThat(result.out()).startsWith("Cluster ");

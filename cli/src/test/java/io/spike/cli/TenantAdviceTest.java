@@ -20,7 +20,7 @@ class TenantAdviceTest {
 
   /** As SPIKE's guide to multi-tenancy has them. */
   @Test
-  void aTenantsOwnDeploymentIsRegisteredByTheCommandsOfTheGuide() {
+  void dedicatedEntriesMatchUpstreamGuide() {
     assertThat(shell.run("tenant spire-entries pepsi").out()).contains("""
         spire-server entry create \\
           -spiffeID spiffe://example.org/tenant/pepsi/spike/nexus \\
@@ -38,7 +38,7 @@ class TenantAdviceTest {
 
   /** Else nobody could save its recovery shards. */
   @Test
-  void aTenantsOwnDeploymentHasAnIdentityForEachRoleOfPilotsEachWithAnAccountOfItsOwn() {
+  void dedicatedEntriesGiveEachPilotRoleItsOwnAccount() {
     assertThat(shell.run("tenant spire-entries pepsi --as yaml").out()).containsSubsequence(
         "/tenant/pepsi/spike/pilot/role/superuser\"", "k8s:sa:spike-pilot\"",
         "/tenant/pepsi/spike/pilot/role/recover\"", "k8s:sa:spike-recover\"",
@@ -46,7 +46,7 @@ class TenantAdviceTest {
   }
 
   @Test
-  void inASharedDeploymentATenantHasAPilotAnAuditorAndWorkloads() {
+  void sharedEntriesCoverPilotAuditorAndWorkloads() {
     assertThat(shell.run("tenant spire-entries pepsi --shared --as yaml").out()).contains("""
         apiVersion: spire.spiffe.io/v1alpha1
         kind: ClusterSPIFFEID
@@ -73,12 +73,12 @@ class TenantAdviceTest {
       "--isolation yes --external no, 'Use one deployment with a scoped pilot per tenant'",
       "--isolation no --operator yes, 'Use one deployment and isolate tenants with policies'",
       "--isolation no --operator no, 'Use one deployment with a scoped pilot per tenant'"})
-  void theAdviceFollowsFromTheAnswers(String answers, String advice) {
+  void adviceFollowsDecisionTree(String answers, String advice) {
     assertThat(shell.run("tenant advise " + answers).out()).startsWith(advice);
   }
 
   @Test
-  void aQuestionThatNobodyIsThereToAnswerNamesItsFlag() {
+  void adviseWithoutTerminalNamesMissingFlag() {
     assertThat(shell.run("tenant advise --isolation yes").err())
         .isEqualTo("Error: Are they external customers or competitors? Specify --external yes or --external no.\n");
     assertThat(shell.connections).hasValue(0);

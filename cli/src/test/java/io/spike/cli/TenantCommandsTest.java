@@ -42,7 +42,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void whatIsKnownAboutATenantIsShownInEachForm() {
+  void tenantIsShownInEveryFormat() {
     nexus.answer("/v1/tenants?action=get", 200, ACME).answer("/v1/tenants?action=list", 200, ACME);
     assertDone(shell.run("tenant show acme"), """
         Name:    acme
@@ -90,7 +90,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void aPartOfATenantIsLimitedAndShownWithWhatItUses() {
+  void scopeLimitsAreUpdatedAndShownWithUsage() {
     String parts = "{'parts':[{'part':'team-a','limits':{'secrets':10,'value-bytes':99},"
         + "'use':{'secrets':4,'versions':5,'bytes':640}}]}";
     nexus.answer("/v1/tenants/parts?action=update", 200, parts).answer("/v1/tenants/parts?action=list", 200, parts)
@@ -123,7 +123,7 @@ class TenantCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"enterprise", "kubernetes-as-a-service", "software-as-a-service"})
-  void aShippedTemplateGivesClassLimitsAndPolicies(String template) {
+  void builtInTemplateSetsClassLimitsAndPolicies(String template) {
     nexus.answer("/v1/tenants", 200, ACME);
     assertThat(shell.run("tenant create acme --template " + template + " --limit secrets=7 --label a=b").err())
         .isEmpty();
@@ -132,7 +132,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void aTemplateOfOnesOwnIsAFileAndWhatIsWrongInItIsNamed() throws IOException {
+  void customTemplateFileIsReadAndValidated() throws IOException {
     nexus.answer("/v1/tenants", 200, ACME);
     Files.writeString(directory.resolve("own.yaml"), "class: '{tenant}-like'\nlimits: {bytes: 5}\n");
     assertThat(shell.run("tenant create acme --template own.yaml").exitCode()).isEqualTo(ExitCode.OK);
@@ -153,13 +153,13 @@ class TenantCommandsTest {
       tenant usage --parts                  | --parts requires a tenant name.
       tenant show                           | 'spike tenant show' expects <name>, but got 0 arguments.
       """)
-  void aMistakeIsNamedBeforeAServerIsAsked(String command, String message) {
+  void invalidArgumentsSendNoRequest(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
     assertThat(nexus.requests).isEmpty();
   }
 
   @Test
-  void eraseAsksForTheNameAgain() {
+  void eraseRequiresNameConfirmation() {
     nexus.answer("/v1/tenants?action=erase", 200, ACME.replace("'active'", "'erased'"));
     shell.input = "acme-2\n".getBytes(UTF_8);
     assertThat(shell.run("tenant erase acme").exitCode()).isEqualTo(ExitCode.USAGE);
@@ -171,7 +171,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void theTenancyCheckLeavesErasedTenantsOut() {
+  void tenancyCheckSkipsErasedTenants() {
     nexus.answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
         .answer("/v1/acl/explain", 200, DENIED).answer("/v1/secrets/names", 200, "{'names':[],'next':''}")
         .answer("/v1/tenants?action=list", 200, ACME)
@@ -189,7 +189,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void tenancyCheckReportsIssuersAndFailsOnlyForStrangers() {
+  void tenancyCheckFailsOnlyForOpenIssuers() {
     String list = Routes.ISSUERS + "?action=list";
     String warning = "{'issuers':[],'warnings':[{'issuer':'sso','rule':'%s','text':'x'}]}";
     nexus.answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
@@ -212,7 +212,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void aBreakGlassGrantIsEndedWithAZeroDuration() {
+  void zeroDurationEndsBreakGlassGrant() {
     nexus.answer("/v1/tenants/grants", 200, "{'grants':[{'position':'1.9'}]}");
 
     assertDone(shell.run("tenant break-glass acme --reason done --for 0s"),
@@ -221,7 +221,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void eachTenancyCheckFailsByNameWhereWhatItLooksForIsThere() {
+  void tenancyCheckReportsEachViolation() {
     String closed = ACME.replace("acme", "closed").replace("'closedToOperator':false", "'closedToOperator':true");
     nexus.answer("/v1/tenants?action=list", 200, ACME.replace("]}", "," + closed.substring(closed.indexOf('[') + 1)))
         .answer("/v1/tenants/grants?action=list", 200, "{'grants':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
@@ -253,7 +253,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void shardsArePrintedOnceAndSentToBeCheckedWithNoneInTheWordsBeside() {
+  void holdKeyPrintsShardsOnlyToStdout() {
     nexus.answer("/v1/tenants/key", 200, ACME);
     Result held = shell.run("tenant hold-key acme --shards 3 --threshold 2");
     assertThat(held.exitCode()).isEqualTo(ExitCode.OK);
@@ -265,7 +265,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void shardsWhoseOutcomeIsUnknownAreKeptBesideThoseFromBefore() {
+  void holdKeyWithUnknownOutcomeAdvisesKeepingBothSets() {
     nexus.answer("/v1/tenants/key", 504, "{}");
     Result unknown = shell.run("tenant hold-key acme --shards 3 --threshold 2 --timeout 200ms");
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -281,7 +281,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void aTenantWhoseHoldersHaveItsKeyAsksForShards() {
+  void unsealOfTenantHeldKeyReadsShard() {
     String sealed = ACME.replace("'active'", "'sealed'").replace("'closedToOperator':false",
         "'closedToOperator':false,'shards':5,'threshold':3");
     nexus.answer("/v1/tenants?action=get", 200, sealed).answer("/v1/tenants/key?action=shard", 200,
@@ -297,7 +297,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void aSuspendedTenantAndAFullOneHaveExitCodesOfTheirOwn() {
+  void suspensionAndQuotaHaveDistinctExitCodes() {
     nexus.answer("/v1/tenants?action=suspend", 200, ACME.replace("active", "suspended"));
     assertDone(shell.run("tenant suspend acme"), "Tenant acme is suspended.\n");
     nexus.answer("/v1/store/secrets?action=get", 423, "{'err':'tenant_suspended'}", "X-Spike-Message",

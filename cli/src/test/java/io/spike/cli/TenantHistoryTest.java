@@ -84,7 +84,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void whoWroteWhatAndEachTextOfAPolicyIsProvenAndNoValueIsTold() throws Exception {
+  void historyProvesWritesAndPoliciesWithoutValues() throws Exception {
     for (int max : List.of(1, MAX, 1000)) {
       write(log.history(max));
       assertThat(Files.readString(file)).doesNotContain("canary");
@@ -101,7 +101,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void noEntryAndNoPageCanBeLeftOut() throws Exception {
+  void missingEntryOrPageIsRejected() throws Exception {
     List<AuditHistory> pages = log.history(MAX);
     for (int page = 0; page < pages.size(); page++) {
       AuditHistory whole = pages.get(page);
@@ -115,7 +115,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void aNumberThatNoTenantCanHaveIsNotCutDownToOneThatIsSigned() throws Exception {
+  void overflowingTenantNumberIsRejected() throws Exception {
     for (long more : List.of(1L << 32, -1L << 32)) {
       refused(log.history(MAX).stream()
           .map(page -> new AuditHistory(page.format(), page.logKey(), page.checkpoint(), page.tenant() + more,
@@ -125,7 +125,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void aHistoryThatCannotBeReadTwiceIsNoForgery() throws Exception {
+  void historyFromPipeIsUsageError() throws Exception {
     write(log.history(MAX));
     Path pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
@@ -137,7 +137,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void anotherTextThanThePolicyHadIsRefusedAndSoIsNone() throws Exception {
+  void alteredOrMissingPolicyTextIsRejected() throws Exception {
     AuditHistory whole = log.history(1000).getFirst();
     int at = whole.entries().size() - 2;
     AuditSpan.Entry policy = whole.entries().get(at);

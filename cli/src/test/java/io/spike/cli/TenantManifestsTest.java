@@ -19,7 +19,7 @@ class TenantManifestsTest {
   private final Shell shell = Shell.connectedTo(Shell.NOBODY);
 
   @Test
-  void eachNamespaceGetsItsObjectsAndSaasTenantsGetNoRoles() throws CommandException {
+  void objectsDependOnNamespacesAndProfile() throws CommandException {
     assertThat(kinds("tenant manifests acme --namespace a --namespace b,a")).filteredOn("Namespace"::equals).hasSize(2);
     assertThat(kinds("tenant manifests acme")).containsExactly("Namespace", "ResourceQuota", "LimitRange",
         "ResourceQuota", "ResourceQuota",
@@ -32,7 +32,7 @@ class TenantManifestsTest {
   }
 
   @Test
-  void flagsOverrideTheProfile() {
+  void flagsOverrideProfile() {
     assertThat(shell
         .run("tenant manifests acme --quota pods=7 --quota requests.nvidia.com/gpu=1 --spike-namespace vault").out())
         .contains("pods: \"7\"", "requests.nvidia.com/gpu: \"1\"", "requests.cpu: \"16\"",
@@ -40,7 +40,7 @@ class TenantManifestsTest {
   }
 
   @Test
-  void namesStayText() throws CommandException {
+  void namesAreQuotedAsYamlStrings() throws CommandException {
     String group = "cn=a, b: {c} #'d\"";
     List<YamlFile.Mapping> objects = objects(shell.run("tenant", "manifests", "true", "--viewer-group", group));
 
@@ -53,7 +53,7 @@ class TenantManifestsTest {
 
   /** Gator tests that file. */
   @Test
-  void theGatekeeperMutationsAreThoseOfTheExample() throws Exception {
+  void gatekeeperMutationsMatchExample() throws Exception {
     String example = Files.readString(Path.of("../deploy/policies/gatekeeper/mutations/acme.yaml"));
 
     assertThat(shell.run("tenant manifests acme --sole-tenant --gatekeeper").out())

@@ -43,7 +43,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void aTenantGoesBackOnceTheDifferencesWereSeen() {
+  void restoreShowsChangesAndPrompts() {
     nexus.answer(RESTORE, 200, DIFFERENT);
     assertThat(shell.run("tenant restore acme --as-of 1.42 --dry-run"))
         .isEqualTo(new Result(ExitCode.CHANGES, TABLE, ""));
@@ -59,7 +59,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void whatCannotGoBackIsSaidByTheExitCodeToo() {
+  void restoreReportsUnrecoverableAndUnchangedSecrets() {
     nexus.answer(RESTORE, 200, "{'to':'1.42','seen':'1.50','changes':[{'path':'tenants/acme/a','now':0,'then':1,"
         + "'becomes':'lost','why':'its values were destroyed'}]}");
     Result lost = shell.run("tenant restore acme --as-of 1.42 --yes");
@@ -73,7 +73,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void aFolderIsFoundWithoutItsSlashAndANameOfNothingIsNotDone() {
+  void restoreResolvesFolderWithoutTrailingSlash() {
     String same = "{'to':'1.42','seen':'1.50','changes':[]}";
     String folder = RESTORE + " {'path':'tenants/acme/team-a/','to':'1.42','dryRun':true}";
     nexus.answer(RESTORE, 200, same).answer("/v1/secrets/names", 200, "{'names':[],'next':''}").answer(folder, 200,
@@ -87,7 +87,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void whatTheOldLogHasOfItGoesIntoAFileOfItsOwn() throws IOException {
+  void importWritesHistoryToSeparateFile() throws IOException {
     nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n")
         .answer("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
         .answer("/v1/tenants/import", 200, TAKEN.replace("'notCarried'", "'history':'e30=','notCarried'"));
@@ -103,7 +103,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void nothingIsTakenWhereTheHistoryCannotBeWritten() {
+  void importSendsNothingIfHistoryIsUnwritable() {
     nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n")
         .answer("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}");
     shell.run("tenant export acme --for key-of-b -o acme.tenant");
@@ -115,7 +115,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void aTenantMovesInAFileThatIsTakenPartByPart() throws IOException {
+  void exportedFileIsImportedInChunks() throws IOException {
     nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n")
         .answer("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
         .answer("/v1/tenants/import", 200, TAKEN);
@@ -144,7 +144,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void exportListsWhatItLeavesOutAndATerminalSeesProgress() {
+  void exportListsOmissionsAndShowsProgress() {
     nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n").answer("/v1/tenants/import", 200, TAKEN).answer(
         "/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5,'notCarried':[{'what':'a','why':'b'}]}");
     String export = "tenant export acme --for key-of-b -o acme.tenant";

@@ -51,7 +51,7 @@ class TerminalTest {
   private Path directory = Path.of("");
 
   @Test
-  void aRecoveryShardIsAskedForAndNotShownAsItIsTyped() throws Exception {
+  void recoveryShardIsReadWithoutEcho() throws Exception {
     nexus.answer("/v1/operator/restore", 200, "{'collected':1,'remaining':1,'restored':false}");
     String shown = typed(RESTORER, "Enter recovery shard: ", "spike:2:" + "ab".repeat(32) + "\n", ExitCode.OK,
         "operator", "restore");
@@ -62,7 +62,7 @@ class TerminalTest {
   }
 
   @Test
-  void aValueIsNotShownAsItIsTypedAndOneMoreEnterIsNoPartOfIt() throws Exception {
+  void valueIsReadWithoutEchoOrExtraNewline() throws Exception {
     nexus.answer("/v1/secrets/write", 200, "{'version':1,'lostKeys':[],'missingKeys':[],'neighbours':[]}");
     for (String text : List.of("p\u00e4ss w\u00f6rt\n\n", "two\nlines\n")) {
       String shown = typed(SUPERUSER, "Value of 'k'", text + CTRL_D, ExitCode.OK, "secret", "put", "a/b",
@@ -75,7 +75,7 @@ class TerminalTest {
   }
 
   @Test
-  void aKeyToImportIsAskedForAndNotShownAsItIsTyped() throws Exception {
+  void cipherKeyIsReadWithoutEcho() throws Exception {
     nexus.answer("/v1/keys/cipher/import", 200, "{'imported':true}");
     String shown = typed(SUPERUSER, "Key or shards", "ab".repeat(32) + "\n" + CTRL_D, ExitCode.OK, "operator",
         "import-cipher-key");
@@ -83,7 +83,7 @@ class TerminalTest {
   }
 
   @Test
-  void aLineThatTheTerminalCutsIsRefused() throws Exception {
+  void lineTruncatedByTerminalIsRejected() throws Exception {
     assertThat(
         typed(SUPERUSER, "Value of 'k'", "x".repeat(5000) + "\n" + CTRL_D, ExitCode.USAGE, "secret", "put",
             "a/b", "k=-"))

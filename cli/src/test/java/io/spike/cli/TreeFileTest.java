@@ -50,7 +50,7 @@ class TreeFileTest {
       'type':'raw','value':'','metadata':{'labels':{'a':'hunter2!'}} | .metadata.labels has an invalid value for 'a'
       'type':'raw','value':'','metadata':{'lastUpdated':5}  | .metadata.lastUpdated must be a string
       """)
-  void anErrorInASecretNamesTheField(String fields, String message) {
+  void secretErrorNamesField(String fields, String message) {
     assertThat(errors(withSecrets("'db':{" + fields + "}"))).contains("standard input, line 2: " + SECRET + message)
         .hasLineCount(2);
   }
@@ -73,12 +73,12 @@ class TreeFileTest {
       {'tenants':{'a':{'clusters':{'c':{'partial':'yes'}}}}} | c.partial must be true or false
       {'tenants':{'a':{'clusters':{'c':{'namespaces':{'':{}}}}}}} | namespaces[""] is not a valid name
       """)
-  void anErrorInTheHierarchyNamesTheField(String file, String message) {
+  void hierarchyErrorNamesField(String file, String message) {
     assertThat(errors(file)).contains(message).hasLineCount(2);
   }
 
   @Test
-  void allErrorsAreReportedAtTheirLines() {
+  void allErrorsAreReportedWithLineNumbers() {
     assertThat(errors(withSecrets("""
         'valid':{'type':'raw','value':'','metadata':null,'spiffeId':null,'notBefore':null},
         'DB':{'value':'hunter2',
@@ -95,7 +95,7 @@ class TreeFileTest {
   }
 
   @Test
-  void aLongListOfErrorsIsCutShort() {
+  void longErrorListIsTruncated() {
     assertThat(errors("{'tenants':{" + "'a':{},".repeat(30) + "'b':{}}}")).hasLineCount(22).endsWith("and 9 more.\n");
   }
 }

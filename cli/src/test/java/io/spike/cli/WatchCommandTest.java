@@ -25,7 +25,7 @@ class WatchCommandTest {
   private final Shell shell = nexus.shell();
 
   @Test
-  void aChangeIsALineForPeopleOrForPrograms() {
+  void changeIsPrintedAsTextOrJsonLine() {
     nexus.answer("/v1/watch?path=app", 200, CHANGES)
         .answer("/v1/watch?path=app&from=1.9", 410, "{}");
     Result people = shell.run("watch app");
@@ -45,7 +45,7 @@ class WatchCommandTest {
   }
 
   @Test
-  void itEndsOnceNobodyReadsIt() {
+  void watchExitsWhenStdoutCloses() {
     nexus.answer("/v1/watch", 200, CHANGES);
     shell.unread = true;
     assertThat(shell.run("watch")).isEqualTo(
@@ -53,7 +53,7 @@ class WatchCommandTest {
   }
 
   @Test
-  void aRevocationEndsItWithOneSentenceAndTheCodeOfADenial() {
+  void revocationEndsWatchAsDenied() {
     nexus.answer("/v1/watch", 200,
         CHANGES + "{'position':'1.11','err':'access_unauthorized'}\n");
     Result ended = shell.run("watch --request-id my-id");
@@ -67,7 +67,7 @@ class WatchCommandTest {
   }
 
   @Test
-  void aCommandRunsAfterChanges(@TempDir Path directory) {
+  void execRunsCommandAfterChanges(@TempDir Path directory) {
     Path ran = directory.resolve("ran");
     nexus.answer("/v1/watch", 200, CHANGES).answer("/v1/watch?from=1.9",
         200, "{'position':'1.9'}\n");
@@ -84,7 +84,7 @@ class WatchCommandTest {
       watch -f yaml    | this command does not support YAML; use -f json for one object per line.
       watch --exec=    | flag '--exec' of 'spike watch' has an empty value; is a shell variable unset?
       """)
-  void aMistakeIsOneSentence(String command, String message) {
+  void invalidArgumentsAreUsageErrors(String command, String message) {
     assertThat(shell.run(command)).isEqualTo(new Result(ExitCode.USAGE, "", "Error: " + message + "\n"));
   }
 }

@@ -54,7 +54,7 @@ class WitnessTest {
   }
 
   @Test
-  void aWitnessWithAPrivateCaIsTrustedByTheCaOption() throws Exception {
+  void witnessCaFlagTrustsPrivateCa() throws Exception {
     nexus.answer(CHECKPOINT, 200, log.checkpoints().getFirst());
     Path ca = Files.write(directory.resolve("ca"), FakeNexus.AUTHORITY.x509Bundle().getFirst().getEncoded());
     try (SvidSource identity = FakeNexus.AUTHORITY.svidSource(FakeNexus.NEXUS);
@@ -67,7 +67,7 @@ class WitnessTest {
   }
 
   @Test
-  void theWitnessSignsEachHeadThatExtendsTheLastOneItSaw() {
+  void witnessSignsOnlyExtendingCheckpoints() {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
     nexus.answer(CHECKPOINT, 200, first);
@@ -83,7 +83,7 @@ class WitnessTest {
   }
 
   @Test
-  void aForkIsNotSigned() throws IOException {
+  void forkedLogIsNotCosigned() throws IOException {
     nexus.answer(CHECKPOINT, 200, log.checkpoints().getLast());
     assertThat(signed("audit checkpoint").exitCode()).isZero();
     try (Bundles fork = log.forked(directory.resolve("fork"))) {
@@ -97,7 +97,7 @@ class WitnessTest {
   }
 
   @Test
-  void aBundleIsVerifiedOfflineWithTheWitnessInBothLanguages() throws Exception {
+  void cosignedBundleVerifiesInJavaAndPython() throws Exception {
     nexus.answer("/v1/audit/prove", 200, log.json(4)).answer("/v1/audit/span", 200, log.span(2, 5));
     for (String command : new String[]{"audit prove 4", "audit prove 2 5"}) {
       Path bundle = file("bundle.json", signed(command).out());
@@ -135,7 +135,7 @@ class WitnessTest {
   }
 
   @Test
-  void mistakesAreNamed() {
+  void invalidWitnessOptionsAreReported() {
     assertThat(shell.run("audit checkpoint --witness https://w.example.org").err())
         .isEqualTo("Error: --witness and --witness-key must be used together.\n");
     assertThat(shell.run("audit checkpoint --witness-key x").err())

@@ -60,14 +60,14 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void theEnvironmentLeadsToSocketAndCluster() {
+  void environmentSelectsSocketAndCluster() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_NEXUS_API_URL", nexus.address().toString());
     assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.OK, "- a\n", ""));
   }
 
   @Test
-  void svidFilesTakePrecedenceOverTheSocketAndTheDevelopmentCluster() throws Exception {
+  void svidFilesOverrideSocketAndDevCluster() throws Exception {
     IssuedSvid svid = FakeNexus.AUTHORITY.issue(PILOT);
     Path both = Files.writeString(directory.resolve("svid.pem"),
         pem("CERTIFICATE", svid.chain().getFirst().getEncoded()) + pem("PRIVATE KEY", svid.key().getEncoded()));
@@ -91,7 +91,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void aWatchGoesOnWithTheIdentityThatFollows() throws Exception {
+  void watchSurvivesCaRotation() throws Exception {
     String told = "{'position':'1.7'}\n";
     nexus.answer("/v1/watch", 200, told).answer("/v1/watch?from=1.7",
         200, told);
@@ -109,7 +109,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void spikeAddrIsAListAndWinsOverSpikesOwnVariable() {
+  void spikeAddrListOverridesUpstreamVariable() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_NEXUS_API_URL", Shell.NOBODY.toString());
     shell.environment.put("SPIKE_ADDR", Shell.NOBODY + ", " + nexus.address());
@@ -117,14 +117,14 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void addrWinsOverTheEnvironment() {
+  void addrFlagOverridesEnvironment() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_ADDR", Shell.NOBODY.toString());
     assertThat(shell.run("secret list --addr " + Shell.NOBODY + " --addr " + nexus.address()).out()).isEqualTo("- a\n");
   }
 
   @Test
-  void aCommandGoesOnReadingInItsOwnZone() throws Exception {
+  void laterReadsPreferClientZone() throws Exception {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_ADDR", nexus.address().toString());
     try (FakeNexus near = FakeNexus.started().answer("/v1/secrets/names", 200, "{'names':[{'path':'b'}],'next':''}")) {
@@ -139,7 +139,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void theDevelopmentClusterOfTheDirectoryOrAParentIsUsedAndOnATerminalSaidSo() throws IOException {
+  void devClusterInParentDirectoryIsUsed() throws IOException {
     writeDevFile(ProcessHandle.current().pid());
     shell.directory = Files.createDirectories(directory.resolve("deep/er"));
     assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.OK, "- a\n", ""));
@@ -148,7 +148,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void theDevelopmentClusterIsNotUsedWhenASocketIsConfigured() throws IOException {
+  void configuredSocketOverridesDevCluster() throws IOException {
     writeDevFile(ProcessHandle.current().pid());
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", "unix:///no/such/socket");
     assertThat(shell.run("secret list")).isEqualTo(
@@ -156,7 +156,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void aTrustRootThatTheServerIsNotUnderIsNamed() {
+  void serverOutsideTrustRootIsRejected() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_ADDR", nexus.address().toString());
     shell.environment.put("SPIKE_TRUST_ROOT_NEXUS", "other.example");
@@ -167,7 +167,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void malformedConfigurationIsNamedAndIsAUsageError() {
+  void malformedConfigurationIsUsageError() {
     shell.environment.put("SPIKE_ADDR", "127.0.0.1:1");
     assertThat(shell.run("secret list")).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: address '127.0.0.1:1' is not of the form https://host:port.\n"));

@@ -151,12 +151,12 @@ class BundleVerifierTest {
   // ---- ours
 
   @Test
-  void everyEntryUnderTheSignedHeadIsProven() {
+  void everyEntryUnderCheckpointVerifies() {
     assertThat(genuine()).hasSize(9).allMatch(BundleVerifierTest::isProven).noneMatch(json -> json.contains("canary"));
   }
 
   @Test
-  void whatIsProvenIsWhoWhatAndWhen() throws UnprovenException {
+  void verifiedBundleExposesRecordAndPosition() throws UnprovenException {
     BundleVerifier.Proven proven = BundleVerifier.verify(log.json(SECRET).getBytes(UTF_8), key);
     assertThat(proven.record()).isEqualTo(log.bundle(SECRET).record());
     assertThat(proven.record().path()).isEqualTo("db/creds");
@@ -167,14 +167,14 @@ class BundleVerifierTest {
   }
 
   @Test
-  void aForgedBundleIsRefused() {
+  void forgedBundleIsRejected() {
     assertThat(forged()).hasSizeGreaterThan(50)
         .allSatisfy((name, json) -> assertThat(isProven(json)).as(name + ": " + json).isFalse());
   }
 
   /** Whatever byte of the file it is, and whichever bit. */
   @Test
-  void aBundleWithAnyByteChangedIsRefused() {
+  void bundleWithAnyByteChangedIsRejected() {
     byte[] json = log.json(SECRET).getBytes(UTF_8);
     for (int at = 0; at < json.length; at++) {
       byte[] changed = json.clone();
@@ -184,14 +184,14 @@ class BundleVerifierTest {
   }
 
   @Test
-  void anotherLogsKeyProvesNothing() throws IOException {
+  void bundleFromAnotherLogIsRejected() throws IOException {
     try (Bundles other = Bundles.in(directory.resolve("other"))) {
       assertThat(isProven(other.json(SECRET))).isFalse();
     }
   }
 
   @Test
-  void aDamagedKeyIsNamed() {
+  void corruptLogKeyIsReported() {
     assertThatThrownBy(() -> VerifierKey.parse("x")).hasMessage("the log key is not of the form <name>+<hash>+<key>");
     String damaged = log.key().replace("spike/", "spook/");
     assertThatThrownBy(() -> VerifierKey.parse(damaged))
@@ -200,7 +200,7 @@ class BundleVerifierTest {
   }
 
   @Test
-  void bothVerifiersKnowEveryKindOfEntry() throws IOException {
+  void bothVerifiersKnowEveryEntryKind() throws IOException {
     Map<Integer, String> kinds = new LinkedHashMap<>();
     for (EntryKind kind : EntryKind.values()) {
       kinds.put(kind.code(), kind.label());
@@ -213,7 +213,7 @@ class BundleVerifierTest {
   // ---- theirs
 
   @Test
-  void aStrangersVerifierComesToTheSameVerdict() throws Exception {
+  void pythonVerifierAgreesWithJava() throws Exception {
     List<byte[]> bundles = new ArrayList<>();
     genuine().forEach(json -> bundles.add(json.getBytes(UTF_8)));
     forged().values().forEach(json -> bundles.add(json.getBytes(UTF_8)));
@@ -230,7 +230,7 @@ class BundleVerifierTest {
 
   /** Whoever writes a verifier by docs/verify.md tries it on these. */
   @Test
-  void bothVerifiersProveTheGenuineSampleAndRefuseTheForgedOne() throws Exception {
+  void bothVerifiersAcceptOnlyGenuineSample() throws Exception {
     Path keyFile = SAMPLES.resolve("log.key");
     VerifierKey sampled = VerifierKey.parse(Files.readString(keyFile));
     byte[] genuine = Files.readAllBytes(SAMPLES.resolve("genuine.json"));
@@ -242,7 +242,7 @@ class BundleVerifierTest {
   }
 
   @Test
-  void aStrangersVerifierIsShort() throws IOException {
+  void pythonVerifierStaysShort() throws IOException {
     assertThat(Files.readAllLines(PYTHON_VERIFIER)).hasSizeLessThanOrEqualTo(520);
   }
 

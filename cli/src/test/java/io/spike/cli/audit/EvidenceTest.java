@@ -20,7 +20,7 @@ class EvidenceTest {
   private Path directory;
 
   @Test
-  void whatVerificationWouldNotReadIsNotWritten() {
+  void proofTooLargeToVerifyIsNotWritten() {
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
     Console console = new Console(InputStream.nullInputStream(), nowhere, nowhere, Map.of(), directory, false,
         (_, _) -> {

@@ -66,7 +66,7 @@ class SpanVerifierTest {
   }
 
   @Test
-  void everySpanIsProvenWithEveryAnswer() throws Exception {
+  void everySpanVerifiesWithAllAccessRecords() throws Exception {
     for (long first = 1; first <= log.size(); first++) {
       for (long last = first; last <= log.size(); last++) {
         SpanVerifier.Proven proven = SpanVerifier.verify(log.span(first, last).getBytes(UTF_8),
@@ -84,7 +84,7 @@ class SpanVerifierTest {
   }
 
   @Test
-  void answersThatAreMissingBeforeTheFirstOnRecordAreNamed() throws Exception {
+  void missingLeadingAccessRecordsAreReported() throws Exception {
     try (Bundles begun = Bundles.in(directory.resolve("begun"))) {
       long at = begun.answered(5);
       byte[] span = begun.span(at, at).getBytes(UTF_8);
@@ -95,7 +95,7 @@ class SpanVerifierTest {
   }
 
   @Test
-  void nothingCanBeLeftOutOfIt() throws Exception {
+  void spanMissingEntryOrRecordIsRejected() throws Exception {
     AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, answers).getBytes(UTF_8));
     for (int i = 0; i < span.entries().size(); i++) {
       refused(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(),

@@ -64,7 +64,7 @@ class TreeHeadTest {
   }
 
   @Test
-  void aLogThatGrewIsProvenFromEverySizeToEveryOtherAndByItsProofAlone() {
+  void onlyCorrectConsistencyProofVerifiesForAllSizes() {
     grow();
     for (long older = 1; older <= LEAVES; older++) {
       for (long newer = older; newer <= LEAVES; newer++) {
@@ -80,7 +80,7 @@ class TreeHeadTest {
   }
 
   @Test
-  void theSampleOfTheDocumentIsProven() throws Exception {
+  void documentedSampleVerifies() throws Exception {
     VerifierKey key = VerifierKey.parse(Files.readString(SAMPLES.resolve("log.key")));
     TreeHead older = TreeHead.of(Files.readString(SAMPLES.resolve("older.checkpoint")), key);
     byte[] answer = Files.readAllBytes(SAMPLES.resolve("consistency.json"));
@@ -93,7 +93,7 @@ class TreeHeadTest {
 
   /** C2SP signed-note: who verifies ignores signatures by keys that it does not know. */
   @Test
-  void whatOthersSignedIsIgnoredAndTheLogMustHaveSigned() throws Exception {
+  void unknownSignaturesAreIgnoredAndLogSignatureRequired() throws Exception {
     VerifierKey key = VerifierKey.parse(Files.readString(SAMPLES.resolve("log.key")));
     String note = Files.readString(SAMPLES.resolve("older.checkpoint"));
     int end = note.indexOf("\n\n") + 2;

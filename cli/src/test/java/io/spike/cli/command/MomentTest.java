@@ -31,14 +31,14 @@ class MomentTest {
       "30m, 2026-12-23T11:30:00Z",
       "2h, 2026-12-23T10:00:00Z",
       "7d, 2026-12-16T12:00:00Z"})
-  void aFormMeansAMoment(String text, String moment) {
+  void supportedFormatsParse(String text, String moment) {
     assertThat(Moment.parse(text, NOON)).hasToString(moment);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "yesterday", "5", "2w", "-2h", "2026-13-01", "2026-12-23 10:12:15", "2026-12-23T10:12Z",
       "2026-12-23 10:12:61 UTC", "2026-12-23T10:12:15 CET"})
-  void anythingElseIsToldTheForms(String text) {
+  void unsupportedFormatErrorListsFormats(String text) {
     assertThatThrownBy(() -> Moment.parse(text, NOON)).isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("'" + text + "' is not a log position or a time").hasMessageContainingAll("1.42",
             "2026-01-02T03:04:05Z",
@@ -47,7 +47,7 @@ class MomentTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1969-12-31", "999999999d"})
-  void whatNoLogTimeCanBeIsRefused(String text) {
+  void timeBeforeUnixEpochIsRejected(String text) {
     assertThatThrownBy(() -> Moment.parse(text, NOON)).isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -32,12 +32,12 @@ class ProgressTest {
   }
 
   @Test
-  void aTerminalSeesOneLineThatIsErasedBeforeNoticesAndAtTheEnd() throws IOException {
+  void progressLineIsErasedBeforeNoticesAndAtEnd() throws IOException {
     assertThat(run(true)).contains("\rspike: restoring: 1.0 of 4.0 MiB, 25%", " \rspike: a notice\n").endsWith(" \r");
   }
 
   @Test
-  void aPipeSeesNothing() throws IOException {
+  void progressIsHiddenWithoutTerminal() throws IOException {
     assertThat(run(false)).isEqualTo("spike: a notice\n");
   }
 }

@@ -40,7 +40,7 @@ class CompletionTest {
   }
 
   @Test
-  void bashTakesTheScript() throws Exception {
+  void bashScriptHasValidSyntax() throws Exception {
     assertThat(run("bash", "-n", script(BashScript.of(nodes)).toString())).isEmpty();
   }
 
@@ -69,19 +69,19 @@ class CompletionTest {
   }
 
   @Test
-  void zshTakesTheScript() throws Exception {
+  void zshScriptHasValidSyntax() throws Exception {
     requireShell("zsh");
     assertThat(run("zsh", "-n", script(ZshScript.of(nodes)).toString())).isEmpty();
   }
 
   @Test
-  void fishTakesTheScript() throws Exception {
+  void fishScriptHasValidSyntax() throws Exception {
     requireShell("fish");
     assertThat(run("fish", "--no-execute", script(FishScript.of(nodes)).toString())).isEmpty();
   }
 
   @Test
-  void everyShellKnowsEveryCommand() {
+  void everyScriptListsCommands() {
     for (String script : List.of(BashScript.of(nodes), ZshScript.of(nodes), FishScript.of(nodes))) {
       assertThat(script).contains("secret metadata get", "undelete", "bootstrap", "json");
     }

@@ -16,7 +16,7 @@ class BacklogTest {
   private static final int ENTRIES = 200;
 
   @Test
-  void each_entry_is_sent_once_readable_and_in_its_tenants_order_across_seals_and_restarts() {
+  void entriesAreSentOnceInOrderAcrossSealsAndRestarts() {
     for (int seed = 0; seed < 50; seed++) {
       Random random = new Random(seed);
       List<LogEntry> log = IntStream.rangeClosed(1, ENTRIES).mapToObj(at -> Entries.of(at, random.nextInt(TENANTS)))
@@ -48,7 +48,7 @@ class BacklogTest {
   }
 
   @Test
-  void what_a_restore_cut_off_is_no_longer_pending() {
+  void restoreDropsPendingEntriesBeyondLogEnd() {
     Backlog backlog = new Backlog(Map.of(1L, 5L, 2L, 9L), _ -> {});
     backlog.settle(7);
     assertThat(backlog.pending()).isEqualTo(Map.of(1L, 5L));

@@ -44,7 +44,7 @@ class SinksTest {
   private Path directory;
 
   @Test
-  void each_access_record_is_a_syslog_message_with_its_own_time() {
+  void syslogSendsOneMessagePerAccessRecord() {
     List<byte[]> messages = new SyslogMessages("a host").of(Entries.reads(100, "db"));
     assertThat(messages).hasSize(100);
     assertThat(new String(messages.get(1), UTF_8))
@@ -53,7 +53,7 @@ class SinksTest {
   }
 
   @Test
-  void a_record_of_any_size_fits_the_syslog_limit_and_can_be_put_together() throws Exception {
+  void syslogSplitsLargeRecordsLosslessly() throws Exception {
     for (int length : List.of(3000, 3600, 3700, 3800, 4000, 50_000)) {
       LogEntry entry = Entries.reads(1, "ä".repeat(length));
       ByteArrayOutputStream joined = new ByteArrayOutputStream();
@@ -70,7 +70,7 @@ class SinksTest {
   }
 
   @Test
-  void a_handshake_that_times_out_is_retried_and_then_fails() throws Exception {
+  void handshakeTimeoutIsRetriedThenFails() throws Exception {
     List<String> notices = new ArrayList<>();
     try (ServerSocket silent = new ServerSocket(0, 5, LOOPBACK);
         Sink sink = new RetryingSink(syslog(silent, () -> ExternalTls.context(null, null, Map.of()), 50), 2,
@@ -82,7 +82,7 @@ class SinksTest {
   }
 
   @Test
-  void a_write_to_a_server_that_stopped_reading_times_out() throws Exception {
+  void writeToStalledServerTimesOut() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     try (SvidSource identity = authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"));
         ServerSocket server = Tls.server(identity, _ -> true).getServerSocketFactory().createServerSocket(0, 5,
@@ -108,7 +108,7 @@ class SinksTest {
   }
 
   @Test
-  void an_endpoint_with_a_size_limit_gets_every_record_once_and_the_current_headers() throws Exception {
+  void httpSinkSplitsBatchesAndReloadsHeaders() throws Exception {
     List<String> received = new CopyOnWriteArrayList<>();
     List<String> tokens = new CopyOnWriteArrayList<>();
     List<Integer> sizes = new CopyOnWriteArrayList<>();

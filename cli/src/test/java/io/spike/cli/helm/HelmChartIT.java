@@ -103,7 +103,7 @@ class HelmChartIT {
 
   @ParameterizedTest
   @FieldSource("VARIANTS")
-  void theProgramsAcceptTheirVariables(String options) throws Exception {
+  void programsAcceptRenderedVariables(String options) throws Exception {
     List<Manifest> manifests = render(options);
     Map<String, String> nexus = environment(pod(manifests, "nexus"));
     NexusConfig config = NexusConfig.read(List.of(), nexus);
@@ -173,7 +173,7 @@ class HelmChartIT {
   }
 
   @Test
-  void disruptionsLeaveAQuorumAndAThresholdOfShards() throws Exception {
+  void disruptionBudgetsKeepQuorumAndShardThreshold() throws Exception {
     assertDisruptions(render(DEFAULTS), "2", "2", "RollingUpdate");
     assertDisruptions(render(OPTIONS), "3", "4", "RollingUpdate");
     assertDisruptions(render(MINIMAL), "1", "2", "OnDelete");
@@ -203,7 +203,7 @@ class HelmChartIT {
   }
 
   @Test
-  void noAffinityTermEscapesTheTenantsNodes() throws Exception {
+  void everyAffinityTermRequiresTenantNodes() throws Exception {
     List<Manifest> manifests = render(CUSTOM_SAAS);
     assertThat(pods(manifests)).isNotEmpty().allSatisfy(pod -> {
       assertThat(pod.all(TERMS)).extracting(term -> term.text("matchExpressions.key"))
@@ -213,7 +213,7 @@ class HelmChartIT {
   }
 
   @Test
-  void onlyNexusAndBootstrapReachTheKeepers() throws Exception {
+  void onlyNexusAndBootstrapReachKeepers() throws Exception {
     List<Manifest> manifests = render(DEFAULTS);
     Manifest deny = named(manifests, "NetworkPolicy", "spike-default-deny");
     assertThat(deny.text("spec.policyTypes")).isEqualTo("Ingress,Egress");
@@ -225,7 +225,7 @@ class HelmChartIT {
   }
 
   @Test
-  void extraClientsAndVariablesKeepTheSettingsOfAProfile() throws Exception {
+  void extraClientsAndVariablesKeepProfileSettings() throws Exception {
     assertThat(named(render(KAAS), "NetworkPolicy", "spike-nexus").all("spec.ingress"))
         .filteredOn(rule -> rule.text("from.ipBlock.cidr").equals("10.0.0.0/8"))
         .extracting(rule -> rule.text("from.namespaceSelector.matchExpressions.key"))
@@ -235,7 +235,7 @@ class HelmChartIT {
   }
 
   @Test
-  void anEmptyListOfPeersAllowsNone() throws Exception {
+  void emptyPeerListAllowsNoPeers() throws Exception {
     List<Manifest> manifests = render(MINIMAL);
     assertThat(ofKind(manifests, "NetworkPolicy"))
         .flatMap(
@@ -244,7 +244,7 @@ class HelmChartIT {
   }
 
   @Test
-  void theSyncControllerHasOnlyTheRulesThatItNeeds() throws Exception {
+  void syncControllerHasMinimalRbacRules() throws Exception {
     List<String> rules = List.of("spike leases create", "spike leases/spike-sync get,update,patch",
         "web secrets get,list,watch,create,update,delete", "web events create");
     assertThat(rules(render(DEFAULTS))).isEmpty();
@@ -266,7 +266,7 @@ class HelmChartIT {
   }
 
   @Test
-  void monitoringUsesTheSharedRulesAndDashboard() throws Exception {
+  void monitoringUsesSharedRulesAndDashboard() throws Exception {
     List<Manifest> manifests = render(OPTIONS);
     assertThat(named(manifests, "PrometheusRule", "spike-alerts").all("spec"))
         .isEqualTo(Manifest.parse(Files.readString(Path.of("../deploy/monitoring/alerts.yml"))));
@@ -278,7 +278,7 @@ class HelmChartIT {
   }
 
   @Test
-  void offlineRenderingsAgreeUntilTheBootstrapPodChanges() throws Exception {
+  void bootstrapJobNameChangesOnlyWithItsPod() throws Exception {
     List<Manifest> first = render(DEFAULTS);
     List<Manifest> upgrade = render("--is-upgrade");
     assertThat(pods(upgrade)).isEqualTo(pods(first));
@@ -306,7 +306,7 @@ class HelmChartIT {
   }
 
   @Test
-  void theKustomizeExampleBuildsOnTheChart() throws Exception {
+  void kustomizeExampleBuilds() throws Exception {
     List<Manifest> manifests = Manifest
         .parse(Helm.offline(directory).run("kustomize build --enable-helm deploy/kustomize").succeeded());
     // Only an image from the values is part of the hash in the bootstrap Job's name.
@@ -319,7 +319,7 @@ class HelmChartIT {
   }
 
   @Test
-  void anApiServerAdmitsTheChartAsRestrictedAndUpgradesIt() throws Exception {
+  void chartIsAdmittedAsRestrictedAndUpgrades() throws Exception {
     try (KubeApiServer server = new KubeApiServer(directory)) {
       server.start();
       Helm helm = new Helm(directory, server.kubeconfig());

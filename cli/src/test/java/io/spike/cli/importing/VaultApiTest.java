@@ -58,7 +58,7 @@ class VaultApiTest {
   }
 
   @Test
-  void a_list_that_OpenBao_cuts_short_is_read_to_its_end() throws Exception {
+  void listFollowsOpenBaoPagination() throws Exception {
     vault = exchange -> {
       String after = exchange.getRequestURI().getQuery().replaceFirst("list=true(&after=)?", "");
       String keys = Stream.of("a", "b&c/", "d", "e", "f").filter(name -> name.compareTo(after) > 0).limit(2)
@@ -69,7 +69,7 @@ class VaultApiTest {
   }
 
   @Test
-  void temporary_failures_and_broken_connections_are_retried() throws Exception {
+  void temporaryFailuresAndBrokenConnectionsAreRetried() throws Exception {
     List<Integer> statuses = List.of(200, 429, 412, 0, 0, 503, 429, 200);
     vault = exchange -> {
       int status = statuses.get(requests.size() - 1);
@@ -86,13 +86,13 @@ class VaultApiTest {
   }
 
   @Test
-  void retries_end() {
+  void retriesAreBounded() {
     vault = exchange -> respond(exchange, 429, "{'errors':['rate limit']}");
     assertThatThrownBy(() -> new VaultApi(transport).read("a")).hasMessage("responded with status 429: rate limit");
   }
 
   @Test
-  void a_redirect_is_followed_with_the_token_but_not_in_a_loop_or_to_another_protocol() throws Exception {
+  void redirectsKeepTokenAndRejectLoopsAndOtherProtocols() throws Exception {
     vault = exchange -> {
       exchange.getResponseHeaders().set("Location",
           Map.of("standby", "active", "ftp", "ftp://127.0.0.1/").getOrDefault(requests.getLast(), "loop"));
@@ -106,7 +106,7 @@ class VaultApiTest {
   }
 
   @Test
-  void the_token_is_renewed_after_half_its_TTL() throws Exception {
+  void tokenIsRenewedAtHalfTtl() throws Exception {
     vault = exchange -> respond(exchange, 200,
         "{'data':{'renewable':true,'ttl':60},'auth':{'renewable':true,'lease_duration':600}}");
     VaultApi api = new VaultApi(transport, new VaultToken(transport, () -> now));
@@ -119,7 +119,7 @@ class VaultApiTest {
   }
 
   @Test
-  void an_expired_token_is_not_taken_for_a_denied_secret_even_if_it_may_not_look_itself_up() throws Exception {
+  void expiredTokenIsDistinguishedFromDeniedSecret() throws Exception {
     vault = exchange -> respond(exchange, requests.getLast().equals("allowed") ? 200 : 403, "{'data':{}}");
     VaultApi api = new VaultApi(transport, new VaultToken(transport, () -> now));
     api.read("allowed");

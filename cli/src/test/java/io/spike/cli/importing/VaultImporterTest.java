@@ -133,7 +133,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void a_secret_whose_metadata_finds_no_place_for_the_moment_stays_out_so_that_a_repeat_brings_both() {
+  void failedMetadataWriteStopsBeforeVersions() {
     there.put("secret/metadata/db", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
         + VERSION + "}}");
     assertThatThrownBy(() -> run("secret")).isInstanceOf(IOException.class).hasMessage("responded with status 429");
@@ -141,7 +141,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void pathWithWhiteSpaceGetsItsVersionsBeforeItsMetadata() {
+  void pathWithWhitespaceImportsVersionsBeforeMetadata() {
     there.put("secret/metadata/?list=true", "{'keys':['db ']}");
     there.put("secret/metadata/db%20", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
         + VERSION + "}}");
@@ -152,7 +152,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void a_place_that_two_mounts_claim_gets_the_secret_of_neither() throws Exception {
+  void pathClaimedByTwoMountsIsSkipped() throws Exception {
     there.put("secret/metadata/?list=true", "{'keys':['db','team/']}");
     there.put("secret/metadata/team/?list=true", "{'keys':['x']}");
     mount("team", "x", "y");
@@ -164,7 +164,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void versions_do_not_come_on_top_of_another_secret_that_came_earlier() throws Exception {
+  void versionsAreNotAddedToUnrelatedSecret() throws Exception {
     String ours = "'versions':{'1':" + VERSION + "}}";
     here.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + ours);
     assertThat(run("secret"))
@@ -177,7 +177,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void every_mount_but_secret_gets_an_alias_and_a_conflict_is_reported() throws Exception {
+  void mountsGetAliasesAndConflictsAreReported() throws Exception {
     mount("team/kv", "x");
     mount("taken", "y");
     assertThat(run("secret", "team/kv", "taken")).contains("Mount aliases: team/kv/\n", "mount alias taken/",
@@ -199,7 +199,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void a_role_or_policy_with_any_unknown_condition_grants_nothing() throws Exception {
+  void roleOrPolicyWithUnknownConditionGrantsNothing() throws Exception {
     roleWithPolicy("", ",'expiration':'2030-01-01T00:00:00Z'");
     assertThat(run("secret")).contains("it sets expiration");
     roleWithPolicy(",'bound_audiences':['vault'],'added_next_year':true", "");
@@ -212,14 +212,14 @@ class VaultImporterTest {
   }
 
   @Test
-  void a_folder_without_a_name_is_reported_and_not_listed() throws Exception {
+  void unnamedFolderIsReportedAndSkipped() throws Exception {
     there.put("secret/metadata/?list=true", "{'keys':['/','db']}");
     assertThat(run("secret")).contains("folder secret//");
     assertThat(requests).noneMatch(asked -> asked.contains("//"));
   }
 
   @Test
-  void a_right_that_would_reach_the_secrets_of_another_mount_stays_out() throws Exception {
+  void permissionReachingAnotherMountIsSkipped() throws Exception {
     mount("team", "x");
     there.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
     there.put("auth/jwt/role?list=true", "{'keys':['web']}");

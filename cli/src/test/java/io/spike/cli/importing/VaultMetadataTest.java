@@ -20,7 +20,7 @@ class VaultMetadataTest {
   }
 
   @Test
-  void what_is_said_there_comes_with_a_secret_that_is_not_here() throws Exception {
+  void newSecretGetsSourceMetadata() throws Exception {
     VaultMetadata first = metadata(THERE, "{}");
     assertThat(first.toWrite())
         .isEqualTo("{\"cas_required\":true,\"custom_metadata\":{\"owner\":\"web\"},\"max_versions\":5}");
@@ -28,14 +28,14 @@ class VaultMetadataTest {
   }
 
   @Test
-  void a_repeat_with_nothing_changed_has_nothing_to_do_and_to_say() throws Exception {
+  void unchangedRerunWritesAndReportsNothing() throws Exception {
     VaultMetadata again = metadata(THERE, THERE);
     assertThat(again.toWrite()).isEmpty();
     assertThat(again.staying()).isEmpty();
   }
 
   @Test
-  void a_repeat_writes_nothing_over_what_was_changed_here_and_names_it_without_the_texts_of_labels() throws Exception {
+  void rerunKeepsLocalChangesAndReportsThem() throws Exception {
     VaultMetadata changed = metadata(THERE, """
         {"cas_required":false,"custom_metadata":null,"delete_version_after":"0s","max_versions":50}""");
     assertThat(changed.toWrite()).isEmpty();

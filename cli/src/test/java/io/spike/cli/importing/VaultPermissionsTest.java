@@ -22,7 +22,7 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void reading_and_listing_a_folder_is_read_and_list() {
+  void folderReadAndListAreTranslated() {
     assertThat(rights("""
         # the web shop
         path "secret/data/web/*" { capabilities = ["read"] }
@@ -37,13 +37,13 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void reading_a_folder_without_listing_it_is_more_here_and_does_not_come() {
+  void folderReadWithoutListIsDropped() {
     assertThat(rights("path \"secret/data/web/*\" { capabilities = [\"read\"] }")).isEmpty();
     assertThat(lost).singleElement().asString().contains("reveals secret names");
   }
 
   @Test
-  void write_needs_all_that_it_permits_here() {
+  void writeRequiresAllCapabilitiesItImplies() {
     assertThat(rights("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }"))
         .containsExactly(new Right("a", false, List.of("put")));
     assertThat(lost).singleElement().asString().contains("destroy");
@@ -52,7 +52,7 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void put_needs_both_create_and_update() {
+  void putRequiresCreateAndUpdate() {
     assertThat(rights("path \"secret/data/ci/*\" { capabilities = [\"create\", \"update\"] }"))
         .containsExactly(new Right("ci/", true, List.of("put")));
     assertThat(lost).isEmpty();
@@ -61,7 +61,7 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void what_another_rule_takes_away_does_not_come() {
+  void permissionRestrictedByAnotherRuleIsDropped() {
     String all = "path \"secret/*\" { capabilities = [\"read\", \"list\"] }\n";
     assertThat(rights(all)).isNotEmpty();
     assertThat(rights(all, "path \"secret/data/admin\" { capabilities = [\"deny\"] }"))
@@ -85,7 +85,7 @@ class VaultPermissionsTest {
       "path 'secret/metadata/app' { capabilities = ['deny'] }", "{'path':{'secret/data/app/admin':{'policy':'deny'}}}",
       "{'path':[{'secret/data/app/admin':[{'capabilities':['deny']}]}]}",
       "{'path':{'secret/data/app/admin':{'capabilities':['deny']},'secret/data/app/admin':{'capabilities':['read']}}}"})
-  void a_denial_applies_however_it_is_written(String denial) {
+  void denyAppliesInEverySyntax(String denial) {
     List<VaultRule> grants = VaultRule.parse("""
         name = "app"
         path "/secret/data/app/*" { capabilities = ["read"] }
@@ -100,7 +100,7 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void version_1_of_the_engine_has_one_path_for_all() {
+  void kvVersion1UsesOnePathForAllCapabilities() {
     List<VaultRule> rules = VaultRule
         .parse("path \"kv/app/*\" { capabilities = [\"create\",\"read\",\"update\",\"delete\",\"list\"] }");
     assertThat(new VaultPermissions(rules, List.of()).in("kv/", false, lost::add))
@@ -108,7 +108,7 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void an_ID_is_matched_to_the_letter() {
+  void spiffeIdIsEscapedAsRegexLiteral() {
     assertThat(VaultRoles.literal("spiffe://a.b/x+y")).isEqualTo("spiffe://a\\.b/x\\+y");
   }
 }

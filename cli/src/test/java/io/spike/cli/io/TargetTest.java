@@ -30,7 +30,7 @@ class TargetTest {
   }
 
   @Test
-  void aSignalLeavesNoTemporaryFile(@TempDir Path directory) throws Exception {
+  void signalLeavesNoTemporaryFile(@TempDir Path directory) throws Exception {
     Process writer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), Writer.class.getName(), directory.toString()).start();
     try {

@@ -79,7 +79,7 @@ class OidcFlowsTest {
   }
 
   @Test
-  void theDeviceFlowSlowsDownAndSurvivesAShortOutage() throws Exception {
+  void deviceFlowBacksOffAndSurvivesOutage() throws Exception {
     responses.addAll(List.of("400 {'error':'authorization_pending'}", "400 {'error':'slow_down'}", "502 <html>",
         "200 {'id_token':'a.b.c'}"));
 
@@ -97,7 +97,7 @@ class OidcFlowsTest {
       200 {'access_token':'s3cret'}  | 1 | has no id_token
       503 down                       | 3 | responded with status 503
       """)
-  void theDeviceFlowEndsWithTheCause(String response, int polls, String message) {
+  void deviceFlowFailureReportsCause(String response, int polls, String message) {
     responses.addAll(List.of(response, response, response, response));
 
     assertThatThrownBy(this::device).isInstanceOf(CommandException.class).hasMessageContaining(message).message()
@@ -106,7 +106,7 @@ class OidcFlowsTest {
   }
 
   @Test
-  void aRedirectWithAnotherStateIsRejectedAndTheLoginContinues() throws Exception {
+  void redirectWithWrongStateIsRejectedAndLoginContinues() throws Exception {
     FutureTask<String> login = browser();
     OAuthResponse request = authorizationRequest();
     String idToken = idToken(request.get("nonce"));
@@ -123,7 +123,7 @@ class OidcFlowsTest {
   @ParameterizedTest
   @CsvSource({"code=c, does not have the nonce", "code=c&iss=https://other.example, came from another issuer",
       "error=access_denied&error_description=not+today, denied the login: access_denied (not today)", "x, has no code"})
-  void aBadRedirectOrNonceFailsTheLogin(String query, String message) throws Exception {
+  void badRedirectOrNonceFailsLogin(String query, String message) throws Exception {
     FutureTask<String> login = browser();
     OAuthResponse request = authorizationRequest();
     responses.add("200 {'id_token':'" + idToken("other") + "'}");
@@ -179,13 +179,13 @@ class OidcFlowsTest {
   }
 
   @Test
-  void aCallbackPortInUseIsExplained() {
+  void callbackPortInUseIsReported() {
     assertThatThrownBy(() -> BrowserFlow.idToken(provider, server.getAddress().getPort(), false, console))
         .hasMessageContaining("--callback-port");
   }
 
   @Test
-  void theDiscoveryDocumentMustNameTheExpectedIssuer() {
+  void discoveryRejectsUnexpectedIssuer() {
     assertThatThrownBy(() -> discover(issuer + "/realm")).hasMessageContaining("but Nexus expects");
   }
 

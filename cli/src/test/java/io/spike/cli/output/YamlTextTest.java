@@ -18,7 +18,7 @@ class YamlTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "No", "null", "123", "-1.5", "0x1f", "1e3", "2026-01-02", ".inf", "12:30:45", "y"})
-  void whatWouldReadBackAsAnotherTypeIsInDoubleQuotes(String text) {
+  void textResemblingOtherTypesIsDoubleQuoted(String text) {
     assertThat(Renderer.yaml(text)).isEqualTo("\"" + text + "\"\n");
   }
 
@@ -31,7 +31,7 @@ class YamlTextTest {
       {a}      | '{a}'
       *a       | '*a'
       """)
-  void whatHasAMeaningInYamlIsInSingleQuotes(String text, String yaml) {
+  void yamlSyntaxIsSingleQuoted(String text, String yaml) {
     assertThat(Renderer.yaml(text)).isEqualTo(yaml + "\n");
   }
 
@@ -40,12 +40,12 @@ class YamlTextTest {
       ``, `""`
       `a\tb`, `"a\\tb"`
       """)
-  void whatCannotBeShownIsEscaped(String text, String yaml) {
+  void emptyOrUnprintableTextIsDoubleQuoted(String text, String yaml) {
     assertThat(Renderer.yaml(text)).isEqualTo(yaml + "\n");
   }
 
   @Test
-  void severalLinesAreABlock() {
+  void multiLineTextUsesBlockScalar() {
     assertThat(Renderer.yaml("a\nb")).isEqualTo("|-\n    a\n    b\n");
     assertThat(Renderer.yaml(Map.of("k", "a\n\nb\n"))).isEqualTo("k: |\n    a\n\n    b\n");
   }

@@ -43,7 +43,7 @@ class ConsoleProxyTest {
   }
 
   @Test
-  void theLinkIsExchangedOnceForASession() throws IOException {
+  void linkIsExchangedForSessionOnce() throws IOException {
     assertThat(send("POST /ui/session", "wrong")).startsWith("HTTP/1.1 401");
     assertThat(send(WHOAMI, linkToken)).startsWith("HTTP/1.1 401");
 
@@ -52,7 +52,7 @@ class ConsoleProxyTest {
   }
 
   @Test
-  void otherHostsAndOriginsAreRejectedEvenWithASession() throws IOException {
+  void otherHostsAndOriginsAreRejectedDespiteSession() throws IOException {
     String session = session();
 
     assertThat(send(WHOAMI, session, "Host: example.org:" + link.getPort())).startsWith("HTTP/1.1 421");
@@ -61,7 +61,7 @@ class ConsoleProxyTest {
   }
 
   @Test
-  void onlyTheConsolesEndpointsAreForwarded() throws IOException {
+  void onlyConsoleEndpointsAreForwarded() throws IOException {
     String session = session();
 
     for (String request : List.of("POST /v1/operator/recover", "POST /v1/tenants?action=erase",
