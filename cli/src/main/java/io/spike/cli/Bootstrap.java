@@ -43,12 +43,12 @@ final class Bootstrap implements Verb {
   static Duration timeout(Parsed parsed, GlobalOptions options, Console console) throws CommandException {
     if (parsed.has(GlobalOptions.TIMEOUT))
       return options.timeout();
-    Duration own = duration(console, TIMEOUT_VARIABLE, DEFAULT_TIMEOUT);
+    Duration verificationTimeout = duration(console, TIMEOUT_VARIABLE, DEFAULT_TIMEOUT);
     if (console.variable(LIMIT_VARIABLE).matches("0[a-z]*")) {
-      return own;
+      return verificationTimeout;
     }
-    Duration limit = duration(console, LIMIT_VARIABLE, own);
-    return limit.compareTo(own) < 0 ? limit : own;
+    Duration limit = duration(console, LIMIT_VARIABLE, verificationTimeout);
+    return limit.compareTo(verificationTimeout) < 0 ? limit : verificationTimeout;
   }
 
   /** How long to wait for an identity, as SPIKE's own bootstrap does. */

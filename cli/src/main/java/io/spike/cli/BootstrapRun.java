@@ -36,17 +36,17 @@ final class BootstrapRun {
     }
     // Libraries log only problems; progress is printed below.
     System.setProperty("logback.configurationFile", Spike.LOGGING);
-    Consumer<String> said = line -> console.err().println("spike bootstrap: " + line);
-    ForeignVariables.warnings(console.environment()).forEach(said);
-    ConnectionConfig around = ConnectionConfig.of(console, addresses);
+    Consumer<String> log = line -> console.err().println("spike bootstrap: " + line);
+    ForeignVariables.warnings(console.environment()).forEach(log);
+    ConnectionConfig config = ConnectionConfig.of(console, addresses);
     for (Role role : new Role[]{Role.BOOTSTRAP, Role.KEEPER, Role.NEXUS}) {
-      said.accept(around.roles().description(role));
+      log.accept(config.roles().description(role));
     }
-    Bootstrap.Settings settings = new Bootstrap.Settings(keepers(console), around.addresses(),
+    Bootstrap.Settings settings = new Bootstrap.Settings(keepers(console), config.addresses(),
         number(console, "SPIKE_NEXUS_SHAMIR_SHARES", DEFAULT_SHARES),
         number(console, "SPIKE_NEXUS_SHAMIR_THRESHOLD", DEFAULT_THRESHOLD), force, timeout);
-    try (SvidSource source = around.svid().open(identityTimeout, around.roles()::isBootstrap)) {
-      new Bootstrap(source, around.roles(), settings, said).run();
+    try (SvidSource source = config.svid().open(identityTimeout, config.roles()::isBootstrap)) {
+      new Bootstrap(source, config.roles(), settings, log).run();
       return ExitCode.OK;
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
@@ -79,10 +79,10 @@ final class BootstrapRun {
     }
   }
 
-  private static int number(Console console, String variable, String otherwise) throws CommandException {
+  private static int number(Console console, String variable, String defaultValue) throws CommandException {
     String text = console.variable(variable);
     try {
-      return Integer.parseInt(text.isEmpty() ? otherwise : text);
+      return Integer.parseInt(text.isEmpty() ? defaultValue : text);
     } catch (NumberFormatException _) {
       throw CommandException.usage(variable + ": '" + text + "' is not a whole number.");
     }

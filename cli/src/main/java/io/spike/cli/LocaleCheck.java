@@ -9,7 +9,7 @@ import java.util.Map;
  */
 final class LocaleCheck {
 
-  private static final char LOST = '\ufffd';
+  private static final char REPLACEMENT_CHARACTER = '\ufffd';
 
   private LocaleCheck() {}
 
@@ -21,26 +21,26 @@ final class LocaleCheck {
   static void check(String[] arguments, Map<String, String> environment, String encoding) throws CommandException {
     boolean utf8 = encoding.equalsIgnoreCase("UTF-8");
     for (int i = 0; i < arguments.length; i++) {
-      if (isLost(arguments[i], utf8))
-        throw refusal("argument " + (i + 1), utf8);
+      if (isUndecodable(arguments[i], utf8))
+        throw localeError("argument " + (i + 1), utf8);
     }
     for (Map.Entry<String, String> variable : environment.entrySet()) {
       String name = variable.getKey();
-      if ((name.startsWith("SPIKE_") || name.startsWith("SPIFFE_")) && isLost(variable.getValue(), utf8))
-        throw refusal("the variable " + name, utf8);
+      if ((name.startsWith("SPIKE_") || name.startsWith("SPIFFE_")) && isUndecodable(variable.getValue(), utf8))
+        throw localeError("the variable " + name, utf8);
     }
   }
 
-  private static boolean isLost(String text, boolean utf8) {
+  private static boolean isUndecodable(String text, boolean utf8) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (utf8 ? c == LOST : c >= 0x80)
+      if (utf8 ? c == REPLACEMENT_CHARACTER : c >= 0x80)
         return true;
     }
     return false;
   }
 
-  private static CommandException refusal(String what, boolean utf8) {
+  private static CommandException localeError(String what, boolean utf8) {
     return CommandException.usage(utf8
         ? what + " is not valid UTF-8."
         : what + " contains non-ASCII characters, which require a UTF-8 locale; set LC_ALL=C.UTF-8 or another "

@@ -67,7 +67,7 @@ final class Programs {
   }
 
   /** Whether the first argument is a program. */
-  static boolean named(String[] arguments) {
+  static boolean isProgram(String[] arguments) {
     return arguments.length > 0 && find(arguments[0]) != null;
   }
 

@@ -25,40 +25,40 @@ public final class Spike {
   public static void main(String[] arguments) {
     DnsCache.limit();
     // Some commands run with Logback on the class path, which would print debug lines to standard output.
-    if (!Programs.named(arguments))
+    if (!Programs.isProgram(arguments))
       System.setProperty("logback.configurationFile", LOGGING);
     Console console = Console.ofProcess(new ContextConnector());
-    int exitCode = runLegible(arguments, console);
+    int exitCode = checkLocaleAndRun(arguments, console);
     console.out().flush();
-    if (exitCode == ExitCode.OK && Programs.named(arguments))
+    if (exitCode == ExitCode.OK && Programs.isProgram(arguments))
       return;
     if (console.out().checkError() && exitCode == ExitCode.OK)
       exitCode = ExitCode.UNAVAILABLE;
     System.exit(exitCode);
   }
 
-  private static int runLegible(String[] arguments, Console console) {
+  private static int checkLocaleAndRun(String[] arguments, Console console) {
     try {
       LocaleCheck.check(arguments, console.environment(), System.getProperty("sun.jnu.encoding", ""));
     } catch (CommandException e) {
-      return failed(e, console);
+      return printError(e, console);
     }
     return run(arguments, console);
   }
 
   static int run(String[] arguments, Console console) {
     try {
-      if (Programs.named(arguments)) {
+      if (Programs.isProgram(arguments)) {
         Programs.run(arguments);
         return ExitCode.OK;
       }
       return execute(arguments, console);
     } catch (CommandException e) {
-      return failed(e, console);
+      return printError(e, console);
     }
   }
 
-  private static int failed(CommandException e, Console console) {
+  private static int printError(CommandException e, Console console) {
     console.out().flush();
     console.err().print("Error: " + e.getMessage() + "\n");
     return e.exitCode();
@@ -73,11 +73,11 @@ public final class Spike {
     Parsed parsed = Parser.parse(CommandTree.forArguments(arguments), arguments);
     Command command = parsed.command();
     if (parsed.has(CommandTree.HELP))
-      return usage(command, console);
+      return printUsage(command, console);
     if (command.pathBelowTop().isEmpty() && parsed.has(CommandTree.VERSION))
       return Version.print(console);
     Verb verb = CommandTree.verb(command.pathBelowTop());
-    return verb == null ? usage(command, console) : verb.run(parsed, console);
+    return verb == null ? printUsage(command, console) : verb.run(parsed, console);
   }
 
   private static int help(String[] arguments, Console console) throws CommandException {
@@ -88,10 +88,10 @@ public final class Spike {
         throw Parser.unknownCommand(word, command);
       command = next;
     }
-    return usage(command, console);
+    return printUsage(command, console);
   }
 
-  private static int usage(Command command, Console console) {
+  private static int printUsage(Command command, Console console) {
     console.out().print(Usage.of(command));
     return ExitCode.OK;
   }

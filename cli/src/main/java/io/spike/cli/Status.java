@@ -41,11 +41,11 @@ final class Status extends ClusterVerb {
       ClusterAnswer cluster = client.cluster();
       new Renderer(console.out(), format, Renderer.Style.GO)
           .print(RawJson.of(ClusterCodecs.CLUSTER_ANSWER.encode(cluster)), () -> printTable(console.out(), cluster));
-      return serves(cluster) ? ExitCode.OK : ExitCode.NOT_READY;
+      return isReady(cluster) ? ExitCode.OK : ExitCode.NOT_READY;
     };
   }
 
-  private static boolean serves(ClusterAnswer cluster) {
+  private static boolean isReady(ClusterAnswer cluster) {
     if (!cluster.initialized() || cluster.leader() == null)
       return false;
     for (ClusterNode node : cluster.nodes()) {

@@ -26,7 +26,7 @@ class ArchitectureTest {
 
   /** The exception is quorum recovery, which reads a stopped node's files and runs on the full class path. */
   @ArchTest
-  static final ArchRule SERVERS_ARE_STARTED_AND_NEVER_LINKED = noClasses().should().dependOnClassesThat(
+  static final ArchRule NO_DEPENDENCY_ON_SERVERS = noClasses().should().dependOnClassesThat(
       resideInAnyPackage("io.spike.nexus..", "io.spike.raft..").and(not(belongToAnyOf(SurvivorBackup.class))));
 
   @ArchTest
@@ -36,13 +36,13 @@ class ArchitectureTest {
 
   /** Shards come from the Keepers as locked bytes. */
   @ArchTest
-  static final ArchRule THE_STORE_IS_NOT_OURS_BUT_FOR_LOCKED_BYTES_AND_BACKUPS = noClasses()
+  static final ArchRule STORE_IS_USED_ONLY_FOR_SECRET_BYTES_AND_BACKUPS = noClasses()
       .that(resideOutsideOfPackage("io.spike.cli.backup..")).should()
       .dependOnClassesThat(resideInAPackage("io.spike.store..").and(not(belongToAnyOf(SecretBytes.class))));
 
   /** What the quick commands load must be on the short class path of the launcher, which names the others, and fit into its AOT cache. */
   @ArchTest
-  static final ArchRule QUICK_COMMANDS_NEED_THE_SHORT_CLASS_PATH_ALONE = noClasses()
+  static final ArchRule QUICK_COMMANDS_NEED_ONLY_THE_SHORT_CLASS_PATH = noClasses()
       .that(resideInAPackage("io.spike.cli..")
           .and(not(belongToAnyOf(BootstrapRun.class)))
           .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey"))))

@@ -3,7 +3,7 @@ package io.spike.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.cli.Shell.Result;
-import io.spike.cli.audit.Bundles;
+import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,12 +23,12 @@ class AuditCommandsTest {
   static Path directory;
   @RegisterExtension
   static final FakeNexus nexus = new FakeNexus();
-  private static Bundles log;
-  private final Shell offline = Shell.connectedTo(Shell.NOBODY);
+  private static TestAuditLog log;
+  private final Shell offline = Shell.connectedTo(Shell.UNREACHABLE);
 
   @BeforeAll
   static void start() throws IOException {
-    log = Bundles.in(directory.resolve("store"));
+    log = TestAuditLog.create(directory.resolve("store"));
   }
 
   @AfterAll
@@ -47,7 +47,7 @@ class AuditCommandsTest {
   @Test
   void checkpointAndKeyArePrintedUnchanged() {
     String checkpoint = log.bundle(SECRET).checkpoint();
-    nexus.answer("/v1/audit/checkpoint", 200, checkpoint).answer("/v1/audit/key", 200, log.key() + "\n");
+    nexus.respond("/v1/audit/checkpoint", 200, checkpoint).respond("/v1/audit/key", 200, log.key() + "\n");
 
     assertThat(online("audit checkpoint")).isEqualTo(new Result(ExitCode.OK, checkpoint, ""));
     assertThat(online("audit key")).isEqualTo(new Result(ExitCode.OK, log.key() + "\n", ""));
@@ -55,21 +55,21 @@ class AuditCommandsTest {
 
   @Test
   void erasureCertificateIsOwnerOnlyAndLeavesNoTempFile() throws IOException {
-    nexus.answer("/v1/tenants?action=erase", 200, "{'tenants':[{'name':'acme','number':3,'state':'erased','createdAt':"
+    nexus.respond("/v1/tenants?action=erase", 200, "{'tenants':[{'name':'acme','number':3,'state':'erased','createdAt':"
         + "'2026-01-02T03:04:05Z','class':'','labels':{},'limits':{},'closedToOperator':false,'certificate':4}]}")
-        .answer("/v1/audit/prove", 200, log.json(SECRET));
-    Path place = Files.createDirectory(directory.resolve("certificates"));
-    assertThat(online("tenant erase acme --confirm acme -o " + place.resolve("acme")))
+        .respond("/v1/audit/prove", 200, log.json(SECRET));
+    Path folder = Files.createDirectory(directory.resolve("certificates"));
+    assertThat(online("tenant erase acme --confirm acme -o " + folder.resolve("acme")))
         .isEqualTo(new Result(ExitCode.OK, "Tenant acme is erased.\n", ""));
-    assertThat(place).isDirectoryContaining("glob:**/acme").isDirectoryNotContaining("glob:**/.*");
-    assertThat(Files.readString(place.resolve("acme"))).isEqualTo(log.json(SECRET));
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(place.resolve("acme"))))
+    assertThat(folder).isDirectoryContaining("glob:**/acme").isDirectoryNotContaining("glob:**/.*");
+    assertThat(Files.readString(folder.resolve("acme"))).isEqualTo(log.json(SECRET));
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("acme"))))
         .isEqualTo("rw-------");
   }
 
   @Test
   void proofVerifiesOffline() throws IOException {
-    nexus.answer("/v1/audit/prove", 200, log.json(SECRET));
+    nexus.respond("/v1/audit/prove", 200, log.json(SECRET));
     Path bundle = directory.resolve("bundle.json");
     assertThat(online("audit prove 4 -o " + bundle)).isEqualTo(new Result(ExitCode.OK, "", ""));
     assertThat(nexus.requests).contains("/v1/audit/prove {'sequence':4}");
@@ -95,7 +95,7 @@ class AuditCommandsTest {
 
   @Test
   void proofWithoutDetailsIsWrittenAsIncomplete() {
-    nexus.answer("/v1/audit/prove", 200, log.json(SECRET).replaceFirst("\"parts\":\\[.*?]", "\"parts\":[]"));
+    nexus.respond("/v1/audit/prove", 200, log.json(SECRET).replaceFirst("\"parts\":\\[.*?]", "\"parts\":[]"));
     Result result = online("audit prove 4");
     assertThat(result.out()).contains("\"inclusion\"");
     assertThat(result.err()).contains("has no actor or path");
@@ -110,12 +110,12 @@ class AuditCommandsTest {
         "Error: Verification failed: the record does not match the entry.\n"));
   }
 
-  private static Result consistency(String kept, String answer) throws IOException {
-    nexus.answer("/v1/audit/consistency", 200, answer);
-    return online("audit consistency " + file("kept", kept) + " --log-key " + log.key());
+  private static Result consistency(String savedCheckpoint, String response) throws IOException {
+    nexus.respond("/v1/audit/consistency", 200, response);
+    return online("audit consistency " + file("kept", savedCheckpoint) + " --log-key " + log.key());
   }
 
-  private static Result unproven(String message) {
+  private static Result verificationFailure(String message) {
     return new Result(ExitCode.VERIFICATION_FAILED, "", "Error: " + message + "\n");
   }
 
@@ -134,20 +134,20 @@ class AuditCommandsTest {
   void consistencyRejectsTruncatedOrForkedLog() throws IOException {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
-    assertThat(consistency(newest, answer(first)))
-        .isEqualTo(unproven("Consistency check failed: the log was truncated: its latest"
+    assertThat(consistency(newest, consistencyResponse(first)))
+        .isEqualTo(verificationFailure("Consistency check failed: the log was truncated: its latest"
             + " checkpoint covers 6 entries, but the older one covers 8."));
-    try (Bundles fork = log.forked(directory.resolve("fork"))) {
+    try (TestAuditLog fork = log.fork(directory.resolve("fork"))) {
       assertThat(fork.key()).isEqualTo(log.key());
       assertThat(consistency(first, fork.consistency(6)).exitCode()).as("the same until there").isEqualTo(ExitCode.OK);
       String forked = "Consistency check failed: the log was forked: cannot prove that the %d entries of its latest checkpoint"
           + " start with the 8 entries of the older one.";
-      assertThat(consistency(newest, fork.consistency(8))).isEqualTo(unproven(forked.formatted(10)));
-      assertThat(consistency(newest, answer(fork.checkpoints().getFirst()))).isEqualTo(unproven(forked.formatted(8)));
+      assertThat(consistency(newest, fork.consistency(8))).isEqualTo(verificationFailure(forked.formatted(10)));
+      assertThat(consistency(newest, consistencyResponse(fork.checkpoints().getFirst()))).isEqualTo(verificationFailure(forked.formatted(8)));
     }
   }
 
-  private static String answer(String checkpoint) {
+  private static String consistencyResponse(String checkpoint) {
     return "{'checkpoint':'" + checkpoint.replace("\n", "\\n") + "','consistency':[]}";
   }
 
@@ -156,12 +156,12 @@ class AuditCommandsTest {
     String newest = log.checkpoints().getLast();
     String forged = newest.replace("\n8\n", "\n9\n");
     nexus.requests.clear();
-    assertThat(consistency(forged, log.consistency(8))).isEqualTo(unproven("Verification failed: in the file '"
+    assertThat(consistency(forged, log.consistency(8))).isEqualTo(verificationFailure("Verification failed: in the file '"
         + directory.resolve("kept") + "', the checkpoint is not signed by the log key."));
     assertThat(nexus.requests).isEmpty();
-    assertThat(consistency(newest, answer(forged)))
+    assertThat(consistency(newest, consistencyResponse(forged)))
         .isEqualTo(
-            unproven("Verification failed: in the cluster's response, the checkpoint is not signed by the log key."));
+            verificationFailure("Verification failed: in the cluster's response, the checkpoint is not signed by the log key."));
   }
 
   @Test
@@ -196,7 +196,7 @@ class AuditCommandsTest {
     assertThat(offline.run("audit prove 0")).isEqualTo(
         new Result(ExitCode.USAGE, "",
             "Error: position: '0' is not a log position such as 1.42 or a sequence number of 1 or more.\n"));
-    nexus.answer("/v1/audit/prove", 404, "{'err':'api_not_found'}");
+    nexus.respond("/v1/audit/prove", 404, "{'err':'api_not_found'}");
     assertThat(online("audit prove 99").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }
 }

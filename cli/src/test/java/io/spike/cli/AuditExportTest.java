@@ -39,10 +39,10 @@ class AuditExportTest {
 
   @BeforeEach
   void setUp() {
-    nexus.answer(LOG + " {'from':1,'to':0,'kind':''}", 200, page(1, 2, 3))
-        .answer(LOG + " {'from':3,'to':0,'kind':''}", 200, page(3, 3, 3))
-        .answer(LOG + " {'from':3,'to':3,'kind':''}", 200, page(3, 3, 3))
-        .answer(LOG + " {'from':4,'to':0,'kind':''}", 200, "{'entries':[],'next':4,'newest':3}");
+    nexus.respond(LOG + " {'from':1,'to':0,'kind':''}", 200, page(1, 2, 3))
+        .respond(LOG + " {'from':3,'to':0,'kind':''}", 200, page(3, 3, 3))
+        .respond(LOG + " {'from':3,'to':3,'kind':''}", 200, page(3, 3, 3))
+        .respond(LOG + " {'from':4,'to':0,'kind':''}", 200, "{'entries':[],'next':4,'newest':3}");
   }
 
   private static String page(int first, int last, int newest) {
@@ -83,8 +83,8 @@ class AuditExportTest {
   @Test
   void exportResumesAfterBackupRestore() throws IOException {
     Files.writeString(directory.resolve("state"), "1.9\n");
-    nexus.answer(LOG, 410, "{'err':'position_lost'}").answer(LOG + " {'from':2,'to':2,'kind':''}", 200, page(2, 2, 3))
-        .answer(LOG + " {'from':3,'to':3,'kind':''}", 410, "{'err':'position_lost'}");
+    nexus.respond(LOG, 410, "{'err':'position_lost'}").respond(LOG + " {'from':2,'to':2,'kind':''}", 200, page(2, 2, 3))
+        .respond(LOG + " {'from':3,'to':3,'kind':''}", 410, "{'err':'position_lost'}");
     Path file = directory.resolve("audit.jsonl");
     assertThat(export(file.toString())).isEqualTo(new Result(ExitCode.OK, "",
         "spike: the cluster was restored from a backup that ends at 1.2; sending all later entries, which have new positions\n"));
@@ -98,15 +98,15 @@ class AuditExportTest {
         + (opened ? ",'descriptor':{'path':'db'}}" : "}");
   }
 
-  private void answer(int from, int to, int next, String... entries) {
-    nexus.answer(LOG + " {'from':" + from + ",'to':" + to + ",'kind':''}", 200,
+  private void stubPage(int from, int to, int next, String... entries) {
+    nexus.respond(LOG + " {'from':" + from + ",'to':" + to + ",'kind':''}", 200,
         "{'entries':[" + String.join(",", entries) + "],'next':" + next + ",'newest':3}");
   }
 
   @Test
   void sealedTenantEntriesStayPendingUntilUnsealed() throws IOException {
-    answer(1, 0, 4, entry(1, 7, true, false), entry(2, 8, true, true), entry(3, 7, true, false));
-    answer(1, 1, 2, entry(1, 7, true, false));
+    stubPage(1, 0, 4, entry(1, 7, true, false), entry(2, 8, true, true), entry(3, 7, true, false));
+    stubPage(1, 1, 2, entry(1, 7, true, false));
     Path file = directory.resolve("audit.jsonl");
     for (int run = 0; run < 2; run++) {
       Result result = export(file.toString());
@@ -116,13 +116,13 @@ class AuditExportTest {
       assertThat(Files.readAllLines(file)).singleElement().asString().startsWith("{\"position\":\"1.2\"");
       assertThat(Files.readString(directory.resolve("state"))).isEqualTo("1.3\npending 7 1\n");
     }
-    shell.unread = true;
+    shell.stdoutClosed = true;
     assertThat(shell.run("audit tail --from 1.0").err())
         .startsWith("spike: tenant t7 is sealed: its entries starting at 1.1");
-    shell.unread = false;
+    shell.stdoutClosed = false;
 
-    answer(1, 1, 2, entry(1, 7, true, true));
-    answer(1, 3, 4, entry(1, 7, true, true), entry(2, 8, true, true), entry(3, 7, true, true));
+    stubPage(1, 1, 2, entry(1, 7, true, true));
+    stubPage(1, 3, 4, entry(1, 7, true, true), entry(2, 8, true, true), entry(3, 7, true, true));
     assertThat(export(file.toString()).exitCode()).isZero();
     assertThat(Files.readAllLines(file)).allMatch(line -> line.contains("\"path\":\"db\""))
         .map(line -> line.substring(13, 16)).containsExactly("1.2", "1.1", "1.3");
@@ -131,7 +131,7 @@ class AuditExportTest {
 
   @Test
   void missingDetailsAreReportedWithoutBlocking() throws IOException {
-    answer(1, 0, 4, entry(1, 7, false, false), entry(2, 7, false, false),
+    stubPage(1, 0, 4, entry(1, 7, false, false), entry(2, 7, false, false),
         entry(3, 8, true, false).replace("'kind'", "'withheld':'damaged','kind'"));
     Result result = export(directory.resolve("audit.jsonl").toString());
     assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
@@ -218,7 +218,7 @@ class AuditExportTest {
 
   @Test
   void tailExitsWhenStdoutCloses() {
-    shell.unread = true;
+    shell.stdoutClosed = true;
     assertThat(shell.run("audit tail --from 1.0")).isEqualTo(
         new Result(ExitCode.UNAVAILABLE, "", "Error: cannot write to standard output.\n"));
     assertThat(shell.run("operator log --from 1 --follow").exitCode()).isEqualTo(ExitCode.UNAVAILABLE);

@@ -33,9 +33,9 @@ class AuditReportsTest {
 
   @Test
   void diffMergesChangesAcrossPages() {
-    nexus.answer(DIFF + " {'from':'1.2'}", 200,
+    nexus.respond(DIFF + " {'from':'1.2'}", 200,
         "{'from':'1.2','to':'1.9','differences':[" + difference("", "version 2", 4) + "],'next':5}")
-        .answer(DIFF + " {'from':'1.2','to':'1.9','next':5}", 200,
+        .respond(DIFF + " {'from':'1.2','to':'1.9','next':5}", 200,
             "{'from':'1.2','to':'1.9','differences':[" + difference("", "version 2", 7) + "]}");
     assertThat(shell.run("audit diff --from 1.2")).isEqualTo(new Result(ExitCode.OK, """
         + secret app/db
@@ -47,7 +47,7 @@ class AuditReportsTest {
 
   @Test
   void diffMarksCreatedTenantAsAdded() {
-    nexus.answer(DIFF, 200,
+    nexus.respond(DIFF, 200,
         "{'from':'1.2','to':'1.9','differences':[{'subject':'tenant','name':'acme','before':'','after':'tenant 2',"
             + "'kinds':['TenantCreated'],'actors':['spiffe://a/b'],'entries':1,'position':'1.4','time':'2026-01-02T03:04:05Z'}]}");
     assertThat(shell.run("audit diff --from 1.2").out()).startsWith("+ tenant acme\n");
@@ -55,7 +55,7 @@ class AuditReportsTest {
 
   @Test
   void diffMarksTransientSecretAsChanged() {
-    nexus.answer(DIFF, 200, "{'from':'1.2','to':'1.9','differences':[" + difference("", "", 4) + "]}");
+    nexus.respond(DIFF, 200, "{'from':'1.2','to':'1.9','differences':[" + difference("", "", 4) + "]}");
     assertThat(shell.run("audit diff --from 1.2").out()).startsWith("~ secret app/db\n");
   }
 
@@ -75,7 +75,7 @@ class AuditReportsTest {
 
   @Test
   void whyReportsUnknownReference() {
-    nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}").answer("/v1/audit/query", 200, "{}");
+    nexus.respond("/v1/audit/why", 404, "{'err':'api_not_found'}").respond("/v1/audit/query", 200, "{}");
     assertThat(shell.run("why x"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "",
             "Error: No denial with the reference 'x' was found. When a caller is denied more than ten times per second, most of its denials are recorded without their request ID.\n"));
@@ -83,8 +83,8 @@ class AuditReportsTest {
 
   @Test
   void dateAsLowerBoundMeansStartOfDay() {
-    nexus.answer(DIFF, 200, "{'from':'1.2','to':'1.9','differences':[]}")
-        .answer("/v1/acl/simulate", 200, "{'effects':[],'accesses':9}");
+    nexus.respond(DIFF, 200, "{'from':'1.2','to':'1.9','differences':[]}")
+        .respond("/v1/acl/simulate", 200, "{'effects':[],'accesses':9}");
     shell.run("audit diff --from 2026-01-02 --to 2026-01-02");
     assertThat(nexus.requests.getLast())
         .isEqualTo(DIFF + " {'from':'2026-01-02T00:00:00Z','to':'2026-01-02T23:59:59.999999999Z'}");
@@ -97,9 +97,9 @@ class AuditReportsTest {
   @Test
   void replayAppliesToReadsAndRejectsWrites() {
     shell.environment.put("SPIKE_AS_OF", "1.7");
-    nexus.answer("/v1/acl/policy?action=list", 200, "{'policies':[]}");
+    nexus.respond("/v1/acl/policy?action=list", 200, "{'policies':[]}");
     shell.run("policy list");
-    assertThat(nexus.modes).containsExactly("1.7 null");
+    assertThat(nexus.readModes).containsExactly("1.7 null");
     assertThat(shell.run("policy delete readers --yes").err())
         .isEqualTo(
             "Error: writes are not allowed while replaying the state as of 1.7; exit 'spike audit replay' first.\n");
@@ -118,18 +118,18 @@ class AuditReportsTest {
     Files.writeString(directory.resolve("p.yaml"),
         "name: readers\nspiffeidPattern: ^spiffe://a/b$\npathPattern: ^x$\npermissions: [read]\n");
     String file = directory.resolve("p.yaml").toString();
-    nexus.answer("/v1/acl/simulate", 200, "{'effects':[{'gains':false,'actor':'spiffe://a/c','operation':'secret get',"
+    nexus.respond("/v1/acl/simulate", 200, "{'effects':[{'gains':false,'actor':'spiffe://a/c','operation':'secret get',"
         + "'path':'x','rule':'policy readers version 1','count':3,'last':'2026-01-02T03:04:05Z'}],'accesses':9}")
-        .answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
-        .answer("/v1/acl/policy?action=list", 200, "{'policies':[]}");
+        .respond("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
+        .respond("/v1/acl/policy?action=list", 200, "{'policies':[]}");
     String lost = "- spiffe://a/c loses secret get of x by policy readers version 1; requested 3 times, last 2026-01-02T03:04:05Z\n";
     assertThat(shell.run("policy", "simulate", "--file", file)).isEqualTo(new Result(ExitCode.CHANGES, lost, ""));
     assertThat(shell.run("policy", "simulate", "-f", file, "--format", "json").out()).startsWith("{\"gains\":false,");
     shell.input = "n\n".getBytes(UTF_8);
-    Result refused = shell.run("policy", "apply", "--file", file, "--simulate");
-    assertThat(refused.out()).isEqualTo(lost + "Apply anyway? (y/N): Operation canceled.\n");
+    Result rejected = shell.run("policy", "apply", "--file", file, "--simulate");
+    assertThat(rejected.out()).isEqualTo(lost + "Apply anyway? (y/N): Operation canceled.\n");
     assertThat(nexus.requests).noneMatch(request -> request.startsWith("/v1/acl/policy {"));
-    nexus.answer("/v1/acl/simulate", 200, "{'effects':[],'accesses':9}");
+    nexus.respond("/v1/acl/simulate", 200, "{'effects':[],'accesses':9}");
     assertThat(shell.run("policy", "simulate", "--without", "readers").exitCode()).isZero();
   }
 

@@ -27,8 +27,8 @@ class AuthCommandsTest {
 
   @BeforeEach
   void setUp() {
-    nexus.answer(GET, 200, "{'issuers':[" + SSO + "]}").answer(Routes.ISSUERS, 200, "{'issuers':[" + SSO + "]}")
-        .answer(Routes.WHOAMI, 200, "{'roles':['superuser']}");
+    nexus.respond(GET, 200, "{'issuers':[" + SSO + "]}").respond(Routes.ISSUERS, 200, "{'issuers':[" + SSO + "]}")
+        .respond(Routes.WHOAMI, 200, "{'roles':['superuser']}");
   }
 
   private String sent(String command) {
@@ -39,7 +39,7 @@ class AuthCommandsTest {
 
   @Test
   void presetSuppliesIssuerAndTenantTemplate() {
-    nexus.answer(Routes.WHOAMI, 200, "{'roles':['scope tenants/acme']}");
+    nexus.respond(Routes.WHOAMI, 200, "{'roles':['scope tenants/acme']}");
 
     assertThat(sent("auth issuer create ci --preset github --audience spike --bound-claim repository_owner=acme"))
         .contains("'tenant':'acme'", "'discoveryUrl':'https://token.actions.githubusercontent.com'",
@@ -89,7 +89,7 @@ class AuthCommandsTest {
 
   @Test
   void roleChangeReportsRevokedTokens() {
-    nexus.answer(Routes.ISSUERS, 200, "{'issuers':[" + SSO.replace("'id':7", "'id':9").replace(":12", ":13") + "]}");
+    nexus.respond(Routes.ISSUERS, 200, "{'issuers':[" + SSO.replace("'id':7", "'id':9").replace(":12", ":13") + "]}");
 
     assertThat(shell.run("auth role put sso admin --spiffe-id /a --bound-claim g=x --bound-claim g=y --ttl 15m").out())
         .isEqualTo("Issuer 'sso' updated.\nExisting tokens of these roles are no longer valid: admin\n");
@@ -104,7 +104,7 @@ class AuthCommandsTest {
 
   @Test
   void rolePutListsRemovedConditionsWithoutPromptInScripts() {
-    nexus.answer(GET, 200, "{'issuers':[" + SSO.replace("900", "900,'maxTtlSeconds':3600,'tokenType':'batch'") + "]}");
+    nexus.respond(GET, 200, "{'issuers':[" + SSO.replace("900", "900,'maxTtlSeconds':3600,'tokenType':'batch'") + "]}");
 
     Result result = shell.run("auth role put sso admin --spiffe-id /a");
 
@@ -123,18 +123,18 @@ class AuthCommandsTest {
       update sso admin --bound-claim id=*;          n; true;  false
       update sso admin --bound-claim id=42;         n; false; true
       """)
-  void removingConditionPromptsOnTerminal(String command, String reply, boolean asks, boolean writes) {
+  void removingConditionPromptsOnTerminal(String command, String reply, boolean prompts, boolean writes) {
     shell.terminal = true;
     shell.input = (reply + "\n").getBytes(UTF_8);
 
-    assertThat(shell.run("auth role " + command).out().contains("(y/N)")).isEqualTo(asks);
+    assertThat(shell.run("auth role " + command).out().contains("(y/N)")).isEqualTo(prompts);
     assertThat(wrote()).isEqualTo(writes);
   }
 
   @Test
   void issuerUpdateAndApplyListRemovals() {
     String bound = SSO.replace("'roles'", "'boundClaims':{'org':['acme']},'clientId':'spike','roles'");
-    nexus.answer(GET, 200, "{'issuers':[" + bound + "]}");
+    nexus.respond(GET, 200, "{'issuers':[" + bound + "]}");
 
     assertThat(shell.run("auth issuer update sso --bound-claim team=a --client-id new").err())
         .contains("issuer: bound claim org=acme\n", "issuer: client ID spike");
@@ -157,7 +157,7 @@ class AuthCommandsTest {
       "issuer update sso --audience a", "issuer create new --issuer https://sso.example.org --audience a"})
   void dryRunShowsWarningsAndWritesNothing(String command) {
     shell.terminal = true;
-    nexus.answer(Routes.ISSUERS + "?action=check", 200, "{'issuers':[" + SSO.replace("'id':7", "'id':9")
+    nexus.respond(Routes.ISSUERS + "?action=check", 200, "{'issuers':[" + SSO.replace("'id':7", "'id':9")
         + "],'warnings':[{'issuer':'sso','rule':'no-bound-claim','text':'bind a claim'}]}");
 
     Result result = shell.run("auth " + command + " --dry-run");
@@ -170,7 +170,7 @@ class AuthCommandsTest {
 
   @Test
   void denialShowsServerReason() {
-    nexus.answer(Routes.ISSUERS, 401, "{'err':'access_unauthorized'}", Headers.MESSAGE,
+    nexus.respond(Routes.ISSUERS, 401, "{'err':'access_unauthorized'}", Headers.MESSAGE,
         "permission denied: only a superuser can set URLs");
 
     assertThat(shell.run("auth issuer update sso --jwks-url https://keys.example.org"))

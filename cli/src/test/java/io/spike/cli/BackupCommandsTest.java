@@ -33,7 +33,7 @@ class BackupCommandsTest {
 
   @Test
   void saveWarnsAboutUnexportedShardsAndRestoreAboutRevocations() throws Exception {
-    nexus.answer(Routes.BACKUP_SAVE, backup()).answer(Routes.BACKUP_RESTORE, 200, "{}");
+    nexus.respond(Routes.BACKUP_SAVE, backup()).respond(Routes.BACKUP_RESTORE, 200, "{}");
     Shell shell = nexus.shell();
     shell.directory = directory;
 

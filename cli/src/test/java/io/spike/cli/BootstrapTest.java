@@ -22,7 +22,7 @@ class BootstrapTest {
 
   private static final String VERIFICATION = "SPIKE_BOOTSTRAP_INIT_VERIFICATION_TIMEOUT";
   private static final String IDENTITY = "SPIKE_SPIFFE_SOURCE_TIMEOUT";
-  private static final String WHOLE = "SPIKE_BOOTSTRAP_TIMEOUT";
+  private static final String OVERALL = "SPIKE_BOOTSTRAP_TIMEOUT";
 
   private static Console console(Map<String, String> environment) {
     return new Console(InputStream.nullInputStream(), System.out, System.err, environment, Path.of(""), false,
@@ -37,8 +37,8 @@ class BootstrapTest {
 
   @ParameterizedTest
   @CsvSource({"'','',PT30M", "'',5m,PT5M", "'',0,PT30M", "10s,5m,PT10S", "10m,5m,PT5M", "10m,0s,PT10M"})
-  void shorterOfTwoTimeoutVariablesApplies(String verification, String whole, Duration expected) throws Exception {
-    Map<String, String> environment = new HashMap<>(Map.of(VERIFICATION, verification, WHOLE, whole));
+  void shorterOfTwoTimeoutVariablesApplies(String verification, String overall, Duration expected) throws Exception {
+    Map<String, String> environment = new HashMap<>(Map.of(VERIFICATION, verification, OVERALL, overall));
     assertThat(timeout(environment, "bootstrap")).isEqualTo(expected);
     assertThat(timeout(environment, "bootstrap", "--timeout", "7s")).isEqualTo(Duration.ofSeconds(7));
   }
@@ -53,7 +53,7 @@ class BootstrapTest {
 
   @Test
   void invalidTimeoutErrorNamesVariable() {
-    assertThatThrownBy(() -> timeout(Map.of(WHOLE, "soon"), "bootstrap")).isInstanceOf(CommandException.class)
-        .hasMessageContaining(WHOLE);
+    assertThatThrownBy(() -> timeout(Map.of(OVERALL, "soon"), "bootstrap")).isInstanceOf(CommandException.class)
+        .hasMessageContaining(OVERALL);
   }
 }

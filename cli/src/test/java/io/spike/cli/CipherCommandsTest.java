@@ -57,11 +57,11 @@ class CipherCommandsTest {
 
   @Test
   void filesAndPipesPassThroughUnchanged() throws IOException {
-    nexus.answer(ENCRYPT, 200, "a blob").answer(DECRYPT, 200, "a text\n");
+    nexus.respond(ENCRYPT, 200, "a blob").respond(DECRYPT, 200, "a text\n");
     shell.input = "plain\n".getBytes(UTF_8);
     assertDone(shell.run("cipher encrypt"), "a blob");
     assertThat(nexus.requests).containsExactly(ENCRYPT + " plain\n");
-    assertThat(nexus.types).containsExactly("application/octet-stream");
+    assertThat(nexus.contentTypes).containsExactly("application/octet-stream");
     Files.writeString(directory.resolve("in"), "from a file");
     assertDone(shell.run("cipher encrypt --file in --out out"), "");
     assertThat(nexus.requests.getLast()).isEqualTo(ENCRYPT + " from a file");
@@ -73,7 +73,7 @@ class CipherCommandsTest {
 
   @Test
   void overwrittenOutputFileBecomesOwnerOnly() throws IOException {
-    nexus.answer(DECRYPT, 200, "short");
+    nexus.respond(DECRYPT, 200, "short");
     Files.writeString(directory.resolve("out"), "a much longer text of before");
     Files.setPosixFilePermissions(directory.resolve("out"), PosixFilePermissions.fromString("rw-r--r--"));
     assertDone(shell.run("cipher decrypt -o out"), "");
@@ -84,7 +84,7 @@ class CipherCommandsTest {
 
   @Test
   void failedDecryptLeavesNoOutputFile() {
-    nexus.answer(DECRYPT, 400, "decryption failed\n", "X-Spike-Message", "it does not open");
+    nexus.respond(DECRYPT, 400, "decryption failed\n", "X-Spike-Message", "it does not open");
     Result result = shell.run("cipher decrypt -f old.blob -o out");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.out()).isEmpty();
@@ -98,19 +98,19 @@ class CipherCommandsTest {
 
   @Test
   void jsonModeFlagsSendJson() {
-    nexus.answer(ENCRYPT, 200, "{'version':1,'nonce':'YWJjZGVmZ2hpamts','ciphertext':'QUJD'}");
+    nexus.respond(ENCRYPT, 200, "{'version':1,'nonce':'YWJjZGVmZ2hpamts','ciphertext':'QUJD'}");
     assertDone(shell.run("cipher encrypt --plaintext c3Bpa2U= --algorithm AES"), "\u0001abcdefghijklABC");
     assertThat(nexus.requests.getLast()).isEqualTo(ENCRYPT + " {'plaintext':'c3Bpa2U=','algorithm':'AES'}");
     assertDone(shell.run("cipher encrypt --plaintext= --algorithm= --timeout="), "\u0001abcdefghijklABC");
     assertThat(nexus.requests.getLast()).startsWith(ENCRYPT + " {'plaintext':''");
-    assertThat(nexus.types.getLast()).isEqualTo("application/json");
-    nexus.answer(DECRYPT, 200, "{'plaintext':'c3Bpa2U='}");
+    assertThat(nexus.contentTypes.getLast()).isEqualTo("application/json");
+    nexus.respond(DECRYPT, 200, "{'plaintext':'c3Bpa2U='}");
     assertDone(shell.run("cipher decrypt --nonce YWJjZGVmZ2hpamts --ciphertext QUJD"), "spike");
     assertThat(nexus.requests.getLast())
         .isEqualTo(DECRYPT + " {'version':1,'nonce':'YWJjZGVmZ2hpamts','ciphertext':'QUJD'}");
-    nexus.answer(DECRYPT, 200, "{'plaintext':null}");
+    nexus.respond(DECRYPT, 200, "{'plaintext':null}");
     assertDone(shell.run("cipher decrypt --version 49 --nonce YWJjZGVmZ2hpamts --ciphertext QUJD"), "");
-    nexus.answer(DECRYPT, 500, "{'plaintext':null,'err':'api_internal_error'}");
+    nexus.respond(DECRYPT, 500, "{'plaintext':null,'err':'api_internal_error'}");
     Result failed = shell.run("cipher decrypt --nonce YWJjZGVmZ2hpamts --ciphertext QUJD");
     assertThat(failed.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(failed.err()).startsWith("Error: Decryption operation failed: ");
@@ -132,7 +132,7 @@ class CipherCommandsTest {
   void encryptEnforcesArgvPolicyAndSizeLimit() throws IOException {
     shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
     assertThat(shell.run("cipher encrypt --plaintext AA==").exitCode()).isEqualTo(ExitCode.USAGE);
-    nexus.answer(ENCRYPT, 200, "a blob");
+    nexus.respond(ENCRYPT, 200, "a blob");
     byte[] large = new byte[1 << 20];
     new Random(1).nextBytes(large);
     shell.input = large;
@@ -149,7 +149,7 @@ class CipherCommandsTest {
 
   @Test
   void largeInputIsStreamedWithProgress() throws IOException {
-    nexus.answer(ENCRYPT, 200, "a blob");
+    nexus.respond(ENCRYPT, 200, "a blob");
     byte[] large = "x".repeat(9 << 20).getBytes(UTF_8);
     shell.terminal = true;
     Files.write(directory.resolve("in"), large);
@@ -162,14 +162,14 @@ class CipherCommandsTest {
 
   @Test
   void emptyResponseWritesEmptyFile() {
-    nexus.answer(DECRYPT, 200, "");
+    nexus.respond(DECRYPT, 200, "");
     assertDone(shell.run("cipher decrypt -f old.blob -o out"), "");
     assertThat(directory.resolve("out")).isEmptyFile();
   }
 
   @Test
   void importKeyAcceptsHexOrShards() throws IOException {
-    nexus.answer(IMPORT, 200, "{'imported':true}");
+    nexus.respond(IMPORT, 200, "{'imported':true}");
     shell.input = (KEY + "\n").getBytes(UTF_8);
     assertDone(shell.run("operator import-cipher-key"), "The key is imported.\n");
     assertThat(nexus.requests).containsExactly(IMPORT + SENT);
@@ -178,7 +178,7 @@ class CipherCommandsTest {
       assertDone(shell.run("operator import-cipher-key -f shards --check old.blob"), "The key is imported.\n");
       assertThat(nexus.requests.getLast()).isEqualTo(IMPORT + SENT);
     }
-    nexus.answer(IMPORT, 200, "{'imported':false}");
+    nexus.respond(IMPORT, 200, "{'imported':false}");
     assertDone(shell.run("operator import-cipher-key --tenant pepsi"), "The key was already imported.\n");
     assertThat(nexus.requests.getLast()).startsWith(IMPORT + " {'tenant':'pepsi',");
   }

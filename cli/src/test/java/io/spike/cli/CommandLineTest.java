@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineTest {
 
-  private final Shell shell = Shell.connectedTo(Shell.NOBODY);
+  private final Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -66,7 +66,7 @@ class CommandLineTest {
   @Test
   void everyListedCommandIsInvocable() {
     Command root = CommandTree.whole();
-    root.commands().stream().filter(command -> !Programs.named(new String[]{command.name()}))
+    root.commands().stream().filter(command -> !Programs.isProgram(new String[]{command.name()}))
         .forEach(this::assertInvocable);
   }
 

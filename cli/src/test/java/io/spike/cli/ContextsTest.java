@@ -48,11 +48,11 @@ class ContextsTest {
   @BeforeEach
   void prepare() throws Exception {
     for (FakeNexus each : new FakeNexus[]{nexus, other}) {
-      each.answer(Routes.LOGIN, 200,
+      each.respond(Routes.LOGIN, 200,
           "{'token':'t0k3n','spiffeId':'spiffe://spike.ist/ann','expires':'2999-01-01T00:00:00Z'}")
-          .answer(Routes.WHOAMI, 200,
+          .respond(Routes.WHOAMI, 200,
               "{'spiffeId':'spiffe://spike.ist/ann','method':'token','roles':[],'login':'corp ann'}")
-          .answer(Routes.LOGOUT, 200, "{}");
+          .respond(Routes.LOGOUT, 200, "{}");
     }
     shell.directory = home;
     shell.environment.put("HOME", home.toString());
@@ -180,7 +180,7 @@ class ContextsTest {
     assertThat(shell.run("logout").exitCode()).isZero();
     assertThat(nexus.authorizations).containsExactly("null", "Bearer t0k3n", "Bearer t0k3n");
 
-    other.answer(Routes.LOGOUT, 401, "{'err':'access_unauthorized'}", "X-Spike-Message", "invalid token");
+    other.respond(Routes.LOGOUT, 401, "{'err':'access_unauthorized'}", "X-Spike-Message", "invalid token");
     assertThat(shell.run("logout --addr " + other.address()).err()).contains("Nothing was revoked", "another cluster");
 
     shell.environment.put("SPIKE_TOKEN", "t0k3n and more");
@@ -193,7 +193,7 @@ class ContextsTest {
   void contextCanUseSvidFiles() throws Exception {
     login(nexus, "");
     try (
-        FakeNexus mutual = FakeNexus.started().answer(Routes.WHOAMI, 200,
+        FakeNexus mutual = FakeNexus.started().respond(Routes.WHOAMI, 200,
             "{'spiffeId':'x','method':'certificate','roles':[]}");
         SvidSource source = FakeNexus.AUTHORITY.svidSource(SpiffeId.parse("spiffe://spike.ist/web"))) {
       Identity svid = source.current();
@@ -218,7 +218,7 @@ class ContextsTest {
   @Test
   void expiredTokenSuggestsLogin() {
     login(nexus, "");
-    nexus.answer("/v1/store/secrets?action=get", 401, "{}", Headers.MESSAGE, "invalid token: expired");
+    nexus.respond("/v1/store/secrets?action=get", 401, "{}", Headers.MESSAGE, "invalid token: expired");
 
     for (String command : new String[]{"secret get a", "run a -- true"}) {
       Result result = shell.run(command);
@@ -229,7 +229,7 @@ class ContextsTest {
 
   @Test
   void rejectedLoginShowsReasonAndStoresNothing() {
-    nexus.answer(Routes.LOGIN, 401, "{}", Headers.MESSAGE, "wrong audience");
+    nexus.respond(Routes.LOGIN, 401, "{}", Headers.MESSAGE, "wrong audience");
 
     Result result = login(nexus, "");
 
@@ -242,7 +242,7 @@ class ContextsTest {
   @CsvSource({"200, 0, false", "400, 0, true", "500, 2, true"})
   void logoutDeletesTokenAndReportsFailedRevocation(int status, int exitCode, boolean stillValid) {
     login(nexus, "");
-    nexus.answer(Routes.LOGOUT, status, "{}");
+    nexus.respond(Routes.LOGOUT, status, "{}");
 
     Result result = shell.run("logout");
 

@@ -47,7 +47,7 @@ class DotenvOutputIT {
 
   @Test
   void ordinaryValuesRoundTripAndAmbiguousOnesAreRejected() throws Exception {
-    nexus.keepingSecrets();
+    nexus.storeSecrets();
     Shell shell = nexus.shell();
     shell.directory = directory;
     for (String value : ORDINARY) {
@@ -58,10 +58,10 @@ class DotenvOutputIT {
     }
     for (String value : List.of("canary${HOME}", "canary'\"#")) {
       shell.run("secret", "put", "a", "FINE=1", "K=" + value);
-      Result refused = shell.run("secret get a -f dotenv");
-      assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-      assertThat(refused.out()).isEmpty();
-      assertThat(refused.err()).startsWith("Error: the value of 'K' in a has quotes").doesNotContain("canary");
+      Result rejected = shell.run("secret get a -f dotenv");
+      assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
+      assertThat(rejected.out()).isEmpty();
+      assertThat(rejected.err()).startsWith("Error: the value of 'K' in a has quotes").doesNotContain("canary");
     }
   }
 

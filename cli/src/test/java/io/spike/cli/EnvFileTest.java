@@ -86,13 +86,13 @@ class EnvFileTest {
 
   @Test
   void encodingAndLineEndingsDoNotAffectValues() throws CommandException {
-    Map<String, String> wanted = Map.of("DB_USER", "app", "DB_PASSWORD", "pa$$w\"rd #1", "DB_NAME", "shop");
-    assertThat(read(ORDINARY)).isEqualTo(wanted);
-    assertThat(read(ORDINARY.replace("\n", "\r\n"))).isEqualTo(wanted);
-    assertThat(read(ORDINARY.replace("\n", "\r"))).isEqualTo(wanted);
-    assertThat(read(ORDINARY.strip())).isEqualTo(wanted);
+    Map<String, String> expected = Map.of("DB_USER", "app", "DB_PASSWORD", "pa$$w\"rd #1", "DB_NAME", "shop");
+    assertThat(read(ORDINARY)).isEqualTo(expected);
+    assertThat(read(ORDINARY.replace("\n", "\r\n"))).isEqualTo(expected);
+    assertThat(read(ORDINARY.replace("\n", "\r"))).isEqualTo(expected);
+    assertThat(read(ORDINARY.strip())).isEqualTo(expected);
     for (Charset charset : new Charset[]{UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE}) {
-      assertThat(read(("\ufeff" + ORDINARY).getBytes(charset))).isEqualTo(wanted);
+      assertThat(read(("\ufeff" + ORDINARY).getBytes(charset))).isEqualTo(expected);
     }
   }
 

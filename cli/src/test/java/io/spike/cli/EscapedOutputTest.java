@@ -29,7 +29,7 @@ class EscapedOutputTest {
 
   @Test
   void auditRecordsAreEscapedExceptInJsonAndYaml() throws Exception {
-    nexus.answer("/v1/audit/query", 200, "{'records':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
+    nexus.respond("/v1/audit/query", 200, "{'records':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
         + "'last':'2026-01-02T03:04:06Z','count':1,'tenant':'','actor':'spiffe://a/b','operation':'secret list',"
         + "'path':'" + ESCAPED + "','version':0,'policy':'','outcome':'','node':'n','request':'r','address':''}],"
         + "'next':''}");
@@ -42,7 +42,7 @@ class EscapedOutputTest {
 
   @Test
   void secretKeysAreEscapedButValuesAreNot() throws Exception {
-    nexus.keepingSecrets();
+    nexus.storeSecrets();
     Shell shell = nexus.shell();
     shell.run("secret", "put", "a", "k" + Character.toString(0x202e) + "=" + HOSTILE);
     assertThat(shell.run("secret get a").out()).isEqualTo("k\\u202e: " + HOSTILE + "\n");
@@ -92,7 +92,7 @@ class EscapedOutputTest {
 
   @Test
   void suggestedCommandQuotesRequestId() throws Exception {
-    nexus.answer("/v1/secrets/write", 401, "{'err':'access_unauthorized'}");
+    nexus.respond("/v1/secrets/write", 401, "{'err':'access_unauthorized'}");
     assertThat(nexus.shell().run("secret", "put", "a", "k=v", "--request-id", "a; id").err())
         .contains("spike why 'a; id'");
   }

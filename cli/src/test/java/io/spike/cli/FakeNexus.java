@@ -50,18 +50,18 @@ final class FakeNexus
   private static final int MAX_BODY = 1 << 24;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Answer(int status, byte[] body, Map<String, String> headers) {}
+  private record Stub(int status, byte[] body, Map<String, String> headers) {}
 
   final List<String> requests = new CopyOnWriteArrayList<>();
   final List<String> requestIds = new CopyOnWriteArrayList<>();
   final List<String> authorizations = new CopyOnWriteArrayList<>();
-  final List<String> types = new CopyOnWriteArrayList<>();
-  final List<String> modes = new CopyOnWriteArrayList<>();
-  private final Map<String, Answer> answers = new ConcurrentHashMap<>();
-  /** Encoded values by path, used after {@link #keepingSecrets}. */
-  private final Map<String, byte[]> kept = new ConcurrentHashMap<>();
-  private volatile boolean keeping;
-  private volatile Consumer<String> observer = _ -> {};
+  final List<String> contentTypes = new CopyOnWriteArrayList<>();
+  final List<String> readModes = new CopyOnWriteArrayList<>();
+  private final Map<String, Stub> stubs = new ConcurrentHashMap<>();
+  /** Encoded values by path, used after {@link #storeSecrets}. */
+  private final Map<String, byte[]> secrets = new ConcurrentHashMap<>();
+  private volatile boolean storesSecrets;
+  private volatile Consumer<String> requestListener = _ -> {};
   private final boolean acceptsTokens;
   private boolean sharedByClass;
   private @Nullable SvidSource identity;
@@ -119,7 +119,7 @@ final class FakeNexus
     MtlsServer.Settings settings = MtlsServer.Settings
         .of("fake", new InetSocketAddress("127.0.0.1", 0), identity, _ -> true, MAX_BODY)
         .withGracePeriod(Duration.ofMillis(100));
-    server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new Answering());
+    server = MtlsServer.start(acceptsTokens ? settings.withStrangers() : settings, new StubHandler());
     port = server.port();
   }
 
@@ -127,49 +127,49 @@ final class FakeNexus
    * Stubs the response to {@code target}: a path and query, optionally followed by a space and the request body. In both
    * bodies, {@code '} stands for a double quote.
    */
-  FakeNexus answer(String target, int status, String body, String... headers) {
+  FakeNexus respond(String target, int status, String body, String... headers) {
     Map<String, String> map = headers.length == 0 ? Map.of() : Map.of(headers[0], headers[1]);
-    answers.put(target, new Answer(status, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8), map));
+    stubs.put(target, new Stub(status, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8), map));
     return this;
   }
 
-  FakeNexus answer(String target, byte[] body) {
-    answers.put(target, new Answer(200, body, Map.of()));
+  FakeNexus respond(String target, byte[] body) {
+    stubs.put(target, new Stub(200, body, Map.of()));
     return this;
   }
 
   /** Serves secret writes and reads from memory, in place of all stubs and without recording them. */
-  FakeNexus keepingSecrets() {
-    keeping = true;
+  FakeNexus storeSecrets() {
+    storesSecrets = true;
     return this;
   }
 
-  private byte[] kept(String target, byte[] body) throws BadMessageException {
+  private byte[] serveFromMemory(String target, byte[] body) throws BadMessageException {
     if (target.equals(Routes.SECRETS_WRITE)) {
       try (WriteSecretRequest request = SecretWriteCodecs.WRITE_REQUEST.decode(body)) {
-        kept.put(request.path(), ValuesJson.encode(request.values()));
+        secrets.put(request.path(), ValuesJson.encode(request.values()));
       }
       return SecretWriteCodecs.WRITE_ANSWER.encode(new WriteSecretAnswer(1, List.of(), List.of(), List.of(), null));
     }
     String path = SecretCodecs.GET_REQUEST.decode(body).path();
-    return SecretCodecs.encodeGetAnswer(Objects.requireNonNull(kept.get(path)));
+    return SecretCodecs.encodeGetAnswer(Objects.requireNonNull(secrets.get(path)));
   }
 
   /** Calls {@code listener} with each request, before the response is chosen. */
   void onRequest(Consumer<String> listener) {
-    observer = listener;
+    requestListener = listener;
   }
 
   private void reset() {
-    keeping = false;
-    kept.clear();
-    observer = _ -> {};
-    answers.clear();
+    storesSecrets = false;
+    secrets.clear();
+    requestListener = _ -> {};
+    stubs.clear();
     requests.clear();
     requestIds.clear();
     authorizations.clear();
-    types.clear();
-    modes.clear();
+    contentTypes.clear();
+    readModes.clear();
   }
 
   URI address() {
@@ -189,30 +189,30 @@ final class FakeNexus
       identity.close();
   }
 
-  private final class Answering extends Handler.Abstract {
+  private final class StubHandler extends Handler.Abstract {
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws Exception {
       String target = request.getHttpURI().getPathQuery();
       byte[] bytes = MtlsRequest.readBody(request);
-      if (keeping) {
-        response.write(true, ByteBuffer.wrap(kept(target, bytes)), callback);
+      if (storesSecrets) {
+        response.write(true, ByteBuffer.wrap(serveFromMemory(target, bytes)), callback);
         return true;
       }
       String body = new String(bytes, StandardCharsets.UTF_8);
       requests.add(body.isEmpty() ? target : target + " " + body.replace('"', '\''));
-      observer.accept(requests.getLast());
+      requestListener.accept(requests.getLast());
       requestIds.add(String.valueOf(request.getHeaders().get("X-Spike-Request-Id")));
       authorizations.add(String.valueOf(request.getHeaders().get("Authorization")));
-      types.add(String.valueOf(request.getHeaders().get("Content-Type")));
-      modes.add(request.getHeaders().get("X-Spike-As-Of") + " " + request.getHeaders().get("X-Spike-Consistency"));
-      Answer answer = answers.containsKey(requests.getLast())
-          ? answers.get(requests.getLast())
-          : answers.getOrDefault(target,
-              new Answer(400, "{\"err\":\"api_bad_request\"}".getBytes(StandardCharsets.UTF_8), Map.of()));
-      response.setStatus(answer.status);
-      answer.headers.forEach((name, value) -> response.getHeaders().put(name, value));
-      response.write(true, ByteBuffer.wrap(answer.body), callback);
+      contentTypes.add(String.valueOf(request.getHeaders().get("Content-Type")));
+      readModes.add(request.getHeaders().get("X-Spike-As-Of") + " " + request.getHeaders().get("X-Spike-Consistency"));
+      Stub stub = stubs.containsKey(requests.getLast())
+          ? stubs.get(requests.getLast())
+          : stubs.getOrDefault(target,
+              new Stub(400, "{\"err\":\"api_bad_request\"}".getBytes(StandardCharsets.UTF_8), Map.of()));
+      response.setStatus(stub.status);
+      stub.headers.forEach((name, value) -> response.getHeaders().put(name, value));
+      response.write(true, ByteBuffer.wrap(stub.body), callback);
       return true;
     }
   }

@@ -24,7 +24,7 @@ class IgnoredInputTest {
 
   @Test
   void repeatedVersionFlagsAreAllSent() throws Exception {
-    nexus.answer("/v1/secrets/destroy", 200, "{'currentVersion':0}");
+    nexus.respond("/v1/secrets/destroy", 200, "{'currentVersion':0}");
     assertThat(nexus.shell().run("secret destroy a -v 1 -v 2,3").out()).isEqualTo("OK\n");
     assertThat(nexus.requests).containsExactly("/v1/secrets/destroy {'path':'a','versions':[1,2,3]}");
   }
@@ -65,7 +65,7 @@ class IgnoredInputTest {
       --version status                                      | '--version' has no effect on 'spike status'
       """)
   void ineffectiveInputFailsBeforeConnecting(String command, String message) {
-    Shell shell = Shell.connectedTo(Shell.NOBODY);
+    Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains(message);
@@ -74,12 +74,12 @@ class IgnoredInputTest {
 
   @Test
   void emptyKeyArgumentIsRejected() {
-    assertThat(Shell.connectedTo(Shell.NOBODY).run("secret", "get", "a", "").err()).contains("the key is empty");
+    assertThat(Shell.connectedTo(Shell.UNREACHABLE).run("secret", "get", "a", "").err()).contains("the key is empty");
   }
 
   @Test
   void jsonErrorsNameKeyOrLineButNoValue() {
-    Shell shell = Shell.connectedTo(Shell.NOBODY);
+    Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
     shell.input = "{\"k\": \"canary\", \"k\": \"other\"}".getBytes(UTF_8);
     assertThat(shell.run("secret put a -").err())
         .isEqualTo("Error: -: the key 'k' appears more than once with different values.\n");

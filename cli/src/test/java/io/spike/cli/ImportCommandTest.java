@@ -26,16 +26,16 @@ class ImportCommandTest {
   @RegisterExtension
   static final FakeNexus source = new FakeNexus();
   @RegisterExtension
-  static final FakeNexus here = new FakeNexus();
+  static final FakeNexus target = new FakeNexus();
 
   private Shell shell;
 
   @BeforeEach
   void setUp() {
-    shell = Shell.between(here.address());
-    source.answer(LIST, 200, "{'keys':[]}").answer(POLICIES, 200, "{'policies':[]}");
-    here.answer(METADATA, 404, NOT_FOUND).answer(POLICIES, 200, "{'policies':[]}")
-        .answer(IMPORT, 200, "{'imported':true}");
+    shell = Shell.withDefaultAddress(target.address());
+    source.respond(LIST, 200, "{'keys':[]}").respond(POLICIES, 200, "{'policies':[]}");
+    target.respond(METADATA, 404, NOT_FOUND).respond(POLICIES, 200, "{'policies':[]}")
+        .respond(IMPORT, 200, "{'imported':true}");
   }
 
   private Result run(String more) {
@@ -52,31 +52,31 @@ class ImportCommandTest {
         + "'maxVersions':" + max + "}}";
   }
 
-  private static String asked(String path, long version) {
+  private static String versionRequest(String path, long version) {
     return " {'path':'" + path + "','version':" + version + "}";
   }
 
-  private static String sent(String path, long version, String time, boolean dryRun) {
+  private static String importRequest(String path, long version, String time, boolean dryRun) {
     return IMPORT + " {'path':'" + path + "','version':" + version + ",'values':{'v':'" + version + "'},'createdTime':'"
         + time + "'" + TAIL + dryRun + "}";
   }
 
   private static List<String> imports() {
-    return here.requests.stream().filter(request -> request.startsWith(IMPORT)).toList();
+    return target.requests.stream().filter(request -> request.startsWith(IMPORT)).toList();
   }
 
-  private static void twoVersionsAndADeletedOne() {
-    source.answer(LIST, 200, "{'keys':['a/b']}")
-        .answer(METADATA, 200, metadata(3, 1, 10, version(1, "2026-01-01T00:00:00Z", "null"),
+  private static void stubTwoLiveVersionsAndOneDeleted() {
+    source.respond(LIST, 200, "{'keys':['a/b']}")
+        .respond(METADATA, 200, metadata(3, 1, 10, version(1, "2026-01-01T00:00:00Z", "null"),
             version(2, "2026-01-02T00:00:00Z", "'2026-01-05T00:00:00Z'"),
             version(3, "2026-01-03T00:00:00.5Z", "null")))
-        .answer(GET + asked("a/b", 1), 200, "{'data':{'v':'1'}}")
-        .answer(GET + asked("a/b", 3), 200, "{'data':{'v':'3'}}");
+        .respond(GET + versionRequest("a/b", 1), 200, "{'data':{'v':'1'}}")
+        .respond(GET + versionRequest("a/b", 3), 200, "{'data':{'v':'3'}}");
   }
 
   @Test
   void liveVersionsAreImportedAndDeletedOnesReported() {
-    twoVersionsAndADeletedOne();
+    stubTwoLiveVersionsAndOneDeleted();
     assertThat(run("")).isEqualTo(new Result(ExitCode.CONFLICT, """
                   IMPORTED  ALREADY PRESENT  NOT IMPORTED
         versions  2         0                1
@@ -85,28 +85,28 @@ class ImportCommandTest {
         NOT IMPORTED          REASON
         secret a/b version 2  it is deleted in the source, and SPIKE does not return deleted versions
         """, ""));
-    assertThat(imports()).containsExactly(sent("a/b", 1, "2026-01-01T00:00:00Z", false),
-        sent("a/b", 3, "2026-01-03T00:00:00.5Z", false));
+    assertThat(imports()).containsExactly(importRequest("a/b", 1, "2026-01-01T00:00:00Z", false),
+        importRequest("a/b", 3, "2026-01-03T00:00:00.5Z", false));
   }
 
   @Test
   void existingVersionsAreComparedByValue() {
-    twoVersionsAndADeletedOne();
-    here.answer(sent("a/b", 1, "2026-01-01T00:00:00Z", false), 200, "{'imported':false}");
+    stubTwoLiveVersionsAndOneDeleted();
+    target.respond(importRequest("a/b", 1, "2026-01-01T00:00:00Z", false), 200, "{'imported':false}");
     assertThat(run(" -f json").out()).startsWith("{\n  \"dryRun\": false,\n  \"complete\": true,\n  \"versions\": {\n"
         + "    \"carried\": 1,\n    \"alreadyThere\": 1,\n    \"notCarried\": 1\n  },\n")
         .contains("    {\n      \"what\": \"secret a/b version 2\",\n");
-    assertThat(source.requests).contains(GET + asked("a/b", 1));
-    assertThat(imports()).containsExactly(sent("a/b", 1, "2026-01-01T00:00:00Z", false),
-        sent("a/b", 3, "2026-01-03T00:00:00.5Z", false));
+    assertThat(source.requests).contains(GET + versionRequest("a/b", 1));
+    assertThat(imports()).containsExactly(importRequest("a/b", 1, "2026-01-01T00:00:00Z", false),
+        importRequest("a/b", 3, "2026-01-03T00:00:00.5Z", false));
   }
 
   @Test
   void dryRunChecksEverythingAndWritesNothing() {
-    twoVersionsAndADeletedOne();
-    source.answer(POLICIES, 200, "{'policies':[{'id':'','name':'p'}]}").answer(POLICY, 200,
+    stubTwoLiveVersionsAndOneDeleted();
+    source.respond(POLICIES, 200, "{'policies':[{'id':'','name':'p'}]}").respond(POLICY, 200,
         "{'id':'','name':'p','spiffiedPattern':'^spiffe://x/y$','pathPattern':'^a$','permissions':['read']}");
-    here.answer(LINT, 200, "{'findings':[],'unchecked':0}");
+    target.respond(LINT, 200, "{'findings':[],'unchecked':0}");
     Result result = run(" --dry-run");
     assertThat(result.out()).startsWith("""
                   TO IMPORT  ALREADY PRESENT  NOT IMPORTED
@@ -114,33 +114,33 @@ class ImportCommandTest {
         policies  1          0                0
         """);
     assertThat(imports()).hasSize(2).allSatisfy(request -> assertThat(request).endsWith("'dryRun':true}"));
-    assertThat(here.requests).noneMatch(request -> request.startsWith(PUT_POLICY + " "));
+    assertThat(target.requests).noneMatch(request -> request.startsWith(PUT_POLICY + " "));
   }
 
   /** What Go's server with its database shows: number 0, the times of another version from call to call. */
   @Test
   void missingVersionNumbersAndTimesAreProbed() {
     String one = metadata(3, 2, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));
-    source.answer(LIST, 200, "{'keys':['a']}").answer(METADATA, 200, one)
-        .answer(METADATA + asked("a", 1), 404, NOT_FOUND)
-        .answer(METADATA + asked("a", 2), 200,
+    source.respond(LIST, 200, "{'keys':['a']}").respond(METADATA, 200, one)
+        .respond(METADATA + versionRequest("a", 1), 404, NOT_FOUND)
+        .respond(METADATA + versionRequest("a", 2), 200,
             metadata(3, 2, 10, version(0, "2026-01-01T00:00:00.1Z", "'2026-01-04T00:00:00Z'")))
-        .answer(METADATA + asked("a", 3), 200, metadata(3, 2, 10, version(0, "2026-01-02T00:00:00.2Z", "null")))
-        .answer(GET + asked("a", 2), 200, "{'data':{'v':'2'}}").answer(GET + asked("a", 3), 200, "{'data':{'v':'3'}}");
+        .respond(METADATA + versionRequest("a", 3), 200, metadata(3, 2, 10, version(0, "2026-01-02T00:00:00.2Z", "null")))
+        .respond(GET + versionRequest("a", 2), 200, "{'data':{'v':'2'}}").respond(GET + versionRequest("a", 3), 200, "{'data':{'v':'3'}}");
     Result result = run("");
-    assertThat(imports()).containsExactly(sent("a", 2, "2026-01-02T00:00:00.2Z", false),
-        sent("a", 3, "2026-01-03T00:00:00.3Z", false));
+    assertThat(imports()).containsExactly(importRequest("a", 2, "2026-01-02T00:00:00.2Z", false),
+        importRequest("a", 3, "2026-01-03T00:00:00.3Z", false));
     assertThat(result.out()).contains("versions  2         0                1\n").contains("secret a version 1  it is");
   }
 
   @Test
   void unknownVersionTimesFallBackToSecretTime() {
     String one = metadata(2, 1, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));
-    source.answer(LIST, 200, "{'keys':['a']}").answer(METADATA, 200, one)
-        .answer(GET + asked("a", 1), 200, "{'data':{'v':'1'}}").answer(GET + asked("a", 2), 200, "{'data':{'v':'2'}}");
+    source.respond(LIST, 200, "{'keys':['a']}").respond(METADATA, 200, one)
+        .respond(GET + versionRequest("a", 1), 200, "{'data':{'v':'1'}}").respond(GET + versionRequest("a", 2), 200, "{'data':{'v':'2'}}");
     Result result = run("");
-    assertThat(imports()).containsExactly(sent("a", 1, "2026-01-01T00:00:00Z", false),
-        sent("a", 2, "2026-01-01T00:00:00Z", false));
+    assertThat(imports()).containsExactly(importRequest("a", 1, "2026-01-01T00:00:00Z", false),
+        importRequest("a", 2, "2026-01-01T00:00:00Z", false));
     assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
     assertThat(result.out())
         .contains(
@@ -149,20 +149,20 @@ class ImportCommandTest {
 
   @Test
   void rejectedItemsAreReportedAndImportContinues() {
-    twoVersionsAndADeletedOne();
-    source.answer(LIST, 200, "{'keys':['a/b','gone','no']}").answer(METADATA + " {'path':'gone'}", 404, NOT_FOUND)
-        .answer(METADATA + " {'path':'no'}", 401, "{'err':'access_unauthorized'}")
-        .answer(POLICIES, 200, "{'policies':[{'name':'p','spiffiedPattern':'x','pathPattern':'y','permissions':[]},"
+    stubTwoLiveVersionsAndOneDeleted();
+    source.respond(LIST, 200, "{'keys':['a/b','gone','no']}").respond(METADATA + " {'path':'gone'}", 404, NOT_FOUND)
+        .respond(METADATA + " {'path':'no'}", 401, "{'err':'access_unauthorized'}")
+        .respond(POLICIES, 200, "{'policies':[{'name':'p','spiffiedPattern':'x','pathPattern':'y','permissions':[]},"
             + "{'name':'q','spiffiedPattern':'x','pathPattern':'y','permissions':['list','read']},"
             + "{'name':'r','spiffiedPattern':'x','pathPattern':'y','permissions':['read']}]}");
-    here.answer(sent("a/b", 1, "2026-01-01T00:00:00Z", false), 409, "{'err':'entity_exists'}", "X-Spike-Message",
+    target.respond(importRequest("a/b", 1, "2026-01-01T00:00:00Z", false), 409, "{'err':'entity_exists'}", "X-Spike-Message",
         "version 1 already exists with different values")
-        .answer(PUT_POLICY, 400, "{'err':'api_bad_request'}", "X-Spike-Message", "permissions must not be empty")
-        .answer(POLICIES, 200, "{'policies':[{'name':'q','spiffiedPattern':'x','pathPattern':'y',"
+        .respond(PUT_POLICY, 400, "{'err':'api_bad_request'}", "X-Spike-Message", "permissions must not be empty")
+        .respond(POLICIES, 200, "{'policies':[{'name':'q','spiffiedPattern':'x','pathPattern':'y',"
             + "'permissions':['read','list']},{'name':'r','spiffiedPattern':'z','pathPattern':'y','permissions':[]}]}");
     Result result = run("");
     assertThat(result.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    String node = here.address().getAuthority();
+    String node = target.address().getAuthority();
     assertThat(result.out()).isEqualTo("""
                   IMPORTED  ALREADY PRESENT  NOT IMPORTED
         versions  1         0                2
@@ -180,8 +180,8 @@ class ImportCommandTest {
 
   @Test
   void unreadableVersionSkipsLaterVersions() {
-    twoVersionsAndADeletedOne();
-    source.answer(GET + asked("a/b", 1), 500, "{'err':'api_internal_error'}");
+    stubTwoLiveVersionsAndOneDeleted();
+    source.respond(GET + versionRequest("a/b", 1), 500, "{'err':'api_internal_error'}");
     assertThat(run("").out()).contains("secret a/b version 1  the source: ")
         .contains("; later versions were also skipped\n");
     assertThat(imports()).isEmpty();
@@ -189,15 +189,15 @@ class ImportCommandTest {
 
   @Test
   void fatalErrorEndsImportWithPartialReport() {
-    twoVersionsAndADeletedOne();
-    here.answer(IMPORT, 401, "{'imported':false,'err':'access_unauthorized'}");
+    stubTwoLiveVersionsAndOneDeleted();
+    target.respond(IMPORT, 401, "{'imported':false,'err':'access_unauthorized'}");
     Result result = run(" -f yaml");
     assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(result.out()).startsWith("dryRun: false\ncomplete: false\nversions:\n  carried: 0\n");
     assertThat(result.out()).endsWith("endedBy: this cluster\n");
     assertThat(result.err()).startsWith("Error: Unauthorized access.");
     assertThat(imports()).hasSize(1);
-    source.answer(LIST, 401, "{'err':'access_unauthorized'}");
+    source.respond(LIST, 401, "{'err':'access_unauthorized'}");
     result = run("");
     assertThat(result.exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(result.out()).endsWith("\nThe import did not finish: the source returned an error.\n");
@@ -205,9 +205,9 @@ class ImportCommandTest {
 
   @Test
   void versionsBeyondMaxVersionsAreSkipped() {
-    source.answer(LIST, 200, "{'keys':['a']}").answer(METADATA, 200, metadata(2, 1, 1,
+    source.respond(LIST, 200, "{'keys':['a']}").respond(METADATA, 200, metadata(2, 1, 1,
         version(1, "2026-01-01T00:00:00Z", "null"), version(2, "2026-01-02T00:00:00Z", "null")))
-        .answer(GET + asked("a", 2), 200, "{'data':null}");
+        .respond(GET + versionRequest("a", 2), 200, "{'data':null}");
     assertThat(run("").out()).contains("secret a version 1  the secret keeps at most 1 versions\n");
     assertThat(imports()).singleElement().asString().contains("'version':2,'values':null,");
   }

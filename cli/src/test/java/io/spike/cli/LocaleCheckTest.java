@@ -26,29 +26,29 @@ class LocaleCheckTest {
   @ParameterizedTest
   @CsvSource({"C, p\\303\\244ss, argument 4", "POSIX, \\342\\202\\254, argument 4", "C, \\377, argument 4"})
   void nonAsciiArgumentRequiresUtf8Locale(String locale, String typed, String what) throws Exception {
-    assertThat(said(Map.of("LC_ALL", locale), typed, NONE)).isEqualTo("Error: " + what + NO_LOCALE);
+    assertThat(runAndCapture(Map.of("LC_ALL", locale), typed, NONE)).isEqualTo("Error: " + what + NO_LOCALE);
   }
 
   @Test
   void invalidUtf8ArgumentIsRejected() throws Exception {
-    assertThat(said(Map.of("LC_ALL", "C.UTF-8"), "p\\344ss", NONE))
+    assertThat(runAndCapture(Map.of("LC_ALL", "C.UTF-8"), "p\\344ss", NONE))
         .isEqualTo("Error: argument 4 is not valid UTF-8.\n");
   }
 
   @Test
   void undecodableVariableIsNamed() throws Exception {
-    assertThat(said(Map.of("LC_ALL", "C"), "plain", "SPIKE_ADDR=https://sp\\303\\274ke"))
+    assertThat(runAndCapture(Map.of("LC_ALL", "C"), "plain", "SPIKE_ADDR=https://sp\\303\\274ke"))
         .isEqualTo("Error: the variable SPIKE_ADDR" + NO_LOCALE);
   }
 
   /** It goes as far as the address, which is none. */
   @Test
   void asciiNeedsNoLocale() throws Exception {
-    assertThat(said(Map.of(), "plain", "SPIKE_ADDR=ftp://here")).contains("ftp://here").hasLineCount(1);
+    assertThat(runAndCapture(Map.of(), "plain", "SPIKE_ADDR=ftp://here")).contains("ftp://here").hasLineCount(1);
   }
 
   /** The value and the variable are given with octal escapes, for this JVM may have no locale for their characters either. */
-  private String said(Map<String, String> environment, String value, String variable) throws Exception {
+  private String runAndCapture(Map<String, String> environment, String value, String variable) throws Exception {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder shell = new ProcessBuilder(List.of("/bin/sh", "-c",
         "exec env \"$(printf \"$4\")\" \"$0\" -XX:TieredStopAtLevel=1 -cp \"$1\" \"$2\" secret put a \"k=$(printf \"$3\")\"",
@@ -61,8 +61,8 @@ class LocaleCheckTest {
     shell.environment().putAll(environment);
     Process process = shell.start();
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(said).isEqualTo(ExitCode.USAGE);
-    return said;
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isEqualTo(ExitCode.USAGE);
+    return output;
   }
 }

@@ -48,7 +48,7 @@ class OperatorCommandsTest {
 
   @Test
   void recoverWritesOwnerOnlyFilePerShard() throws IOException {
-    nexus.answer(RECOVER, 200, "{'shards':{'1':" + numbers(1) + ",'2':" + numbers(171) + "}}");
+    nexus.respond(RECOVER, 200, "{'shards':{'1':" + numbers(1) + ",'2':" + numbers(171) + "}}");
     Result result = shell.run("operator recover --dir shards");
     assertThat(result.err()).isEmpty();
     assertThat(result.exitCode()).isEqualTo(0);
@@ -65,21 +65,21 @@ class OperatorCommandsTest {
 
   @Test
   void recoverIntoNonEmptyDirectoryRequiresForce() throws IOException {
-    nexus.answer(RECOVER, 200, "{'shards':{'1':" + numbers(1) + "}}");
+    nexus.respond(RECOVER, 200, "{'shards':{'1':" + numbers(1) + "}}");
     shell.environment.put("SPIKE_PILOT_RECOVERY_DIR", directory.toString());
     Path shards = Files.createDirectory(directory.resolve("recover"));
     Files.writeString(shards.resolve("spike.recovery.3.txt"), "old");
     Files.writeString(shards.resolve("notes"), "kept");
-    Result refused = shell.run("operator recover");
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(refused.err()).contains(shards + " is not empty; use --force");
+    Result rejected = shell.run("operator recover");
+    assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(rejected.err()).contains(shards + " is not empty; use --force");
     assertThat(nexus.requests).as("nobody is asked for shards that nobody could keep").isEmpty();
 
-    nexus.answer(RECOVER, 401, "{'shards':null,'err':'access_unauthorized'}");
+    nexus.respond(RECOVER, 401, "{'shards':null,'err':'access_unauthorized'}");
     assertThat(shell.run("operator recover --force").exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(shards.resolve("spike.recovery.3.txt")).as("a failure keeps the old files").hasContent("old");
 
-    nexus.answer(RECOVER, 200, "{'shards':{'1':" + numbers(1) + "}}");
+    nexus.respond(RECOVER, 200, "{'shards':{'1':" + numbers(1) + "}}");
     assertThat(shell.run("operator recover --force").exitCode()).isEqualTo(0);
     try (var files = Files.list(shards)) {
       assertThat(files.map(file -> file.getFileName().toString())).containsExactlyInAnyOrder("notes",
@@ -89,7 +89,7 @@ class OperatorCommandsTest {
 
   @Test
   void restoreReadsShardFromStdinAndShowsProgress() {
-    nexus.answer(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false}");
+    nexus.respond(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false}");
     shell.input = (text(2, "Ab") + "\n").getBytes(UTF_8);
     Result partial = shell.run("operator restore");
     assertThat(partial.err()).isEmpty();
@@ -97,9 +97,9 @@ class OperatorCommandsTest {
     assertThat(partial.out()).contains("Shards collected:  1\n", "Shards remaining:  1\n");
     assertThat(nexus.requests).containsExactly(RESTORE + " {'id':2,'shard':" + numbers(171) + "}");
 
-    nexus.answer(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false,'note':'shard 2 was already submitted'}");
+    nexus.respond(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false,'note':'shard 2 was already submitted'}");
     assertThat(shell.run("operator restore").err()).isEqualTo("spike: shard 2 was already submitted\n");
-    nexus.answer(RESTORE, 200, "{'collected':2,'remaining':0,'restored':true}");
+    nexus.respond(RESTORE, 200, "{'collected':2,'remaining':0,'restored':true}");
     assertThat(shell.run("operator restore").out()).contains("SPIKE is now restored and ready to use.");
   }
 
@@ -112,7 +112,7 @@ class OperatorCommandsTest {
     assertThat(nexus.requests).isEmpty();
 
     shell.input = text(2, "ab").getBytes(UTF_8);
-    nexus.answer(RESTORE, 400, "{'collected':0,'remaining':0,'restored':false,'err':'api_bad_request'}",
+    nexus.respond(RESTORE, 400, "{'collected':0,'remaining':0,'restored':false,'err':'api_bad_request'}",
         "X-Spike-Message", "shard 2 is not valid for root epoch 1");
     Result wrong = shell.run("operator restore");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -123,19 +123,19 @@ class OperatorCommandsTest {
 
   @Test
   void rotateRootReportsEpochAndStatus() {
-    nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}").answer(Routes.CLUSTER, 200,
+    nexus.respond(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}").respond(Routes.CLUSTER, 200,
         "{'rootKey':{'epoch':1,'recovery':1}}");
     Result rotated = shell.run("operator rotate root");
     assertThat(rotated.out()).isEqualTo("The root key is now at epoch 2: waits for something.\n");
     assertThat(rotated.err()).contains("existing backups can be decrypted only with the old recovery shards",
         "including any that you rotated before").doesNotContain("never exported");
-    nexus.answer(ROTATE, 200, "{'epoch':3}");
+    nexus.respond(ROTATE, 200, "{'epoch':3}");
     assertThat(shell.run("operator rotate root --drop-old-recovery").out())
         .isEqualTo("The root key is now at epoch 3.\n");
     assertThat(nexus.requests).filteredOn(request -> request.startsWith(ROTATE)).containsExactly(
         ROTATE + " {'key':'root','tenant':'','dropOldRecovery':false}",
         ROTATE + " {'key':'root','tenant':'','dropOldRecovery':true}");
-    nexus.answer(ROTATE, 409, "{'epoch':0,'err':'entity_exists'}", "X-Spike-Message", "it is being rotated already");
+    nexus.respond(ROTATE, 409, "{'epoch':0,'err':'entity_exists'}", "X-Spike-Message", "it is being rotated already");
     Result again = shell.run("operator rotate root");
     assertThat(again.exitCode()).isNotZero();
     assertThat(again.err()).contains("it is being rotated already").hasLineCount(1);
@@ -144,7 +144,7 @@ class OperatorCommandsTest {
 
   @Test
   void rotateTenantReportsNewEpoch() {
-    nexus.answer(ROTATE, 200, "{'epoch':2,'rotation':'something goes on'}");
+    nexus.respond(ROTATE, 200, "{'epoch':2,'rotation':'something goes on'}");
     assertThat(shell.run("operator rotate tenant acme").out())
         .isEqualTo("The key of epoch 2 of acme is current: something goes on.\n");
     assertThat(shell.run("operator rotate tenant").out())
@@ -156,7 +156,7 @@ class OperatorCommandsTest {
 
   @Test
   void rotateCipherReportsNewEpoch() {
-    nexus.answer(ROTATE, 200, "{'epoch':2}");
+    nexus.respond(ROTATE, 200, "{'epoch':2}");
     assertThat(shell.run("operator rotate cipher acme").out())
         .isEqualTo("The cipher key of epoch 2 of acme is current.\n");
     assertThat(shell.run("operator rotate cipher").out())
@@ -168,18 +168,18 @@ class OperatorCommandsTest {
 
   @Test
   void sealRequiresConfirmationButUnsealDoesNot() {
-    nexus.answer(SEAL, 200, "{}").answer(UNSEAL, 200, "{}");
+    nexus.respond(SEAL, 200, "{}").respond(UNSEAL, 200, "{}");
     shell.input = "n\n".getBytes(UTF_8);
     assertThat(shell.run("operator seal").out()).endsWith("(y/N): Operation canceled.\n");
     shell.input = new byte[0];
-    Result unanswered = shell.run("operator seal");
-    assertThat(unanswered.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(unanswered.err()).contains("no confirmation on standard input; use --yes to skip the prompt.");
+    Result noInput = shell.run("operator seal");
+    assertThat(noInput.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(noInput.err()).contains("no confirmation on standard input; use --yes to skip the prompt.");
     assertThat(nexus.requests).isEmpty();
     assertThat(shell.run("operator seal --yes").out()).isEqualTo("The cluster is sealed.\n");
     assertThat(shell.run("operator unseal").out()).isEqualTo("The cluster is unsealed.\n");
     assertThat(nexus.requests).containsExactly(SEAL + " {}", UNSEAL + " {}");
-    nexus.answer(UNSEAL, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "sealed");
+    nexus.respond(UNSEAL, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "sealed");
     assertThat(shell.run("operator unseal --timeout 200ms").exitCode()).isEqualTo(ExitCode.NOT_READY);
   }
 
@@ -190,19 +190,19 @@ class OperatorCommandsTest {
 
   @Test
   void promoteSucceedsOnlyForVoter() {
-    nexus.answer("/v1/cluster/members", 200, "{'members':[" + member("nexus-1", "voter", "") + ","
+    nexus.respond("/v1/cluster/members", 200, "{'members':[" + member("nexus-1", "voter", "") + ","
         + member("nexus-2", "joining", "it has 3 of 7 entries") + "," + member("nexus-3", "asking", "let it join")
         + "]}");
-    Result votes = shell.run("operator members promote nexus-1");
-    assertThat(votes.out()).isEqualTo("Node nexus-1 is a voter.\n");
-    assertThat(votes.exitCode()).isEqualTo(ExitCode.OK);
-    Result joins = shell.run("operator members promote nexus-2");
-    assertThat(joins.err()).contains("nexus-2 will become a voter automatically", "it has 3 of 7 entries")
+    Result voter = shell.run("operator members promote nexus-1");
+    assertThat(voter.out()).isEqualTo("Node nexus-1 is a voter.\n");
+    assertThat(voter.exitCode()).isEqualTo(ExitCode.OK);
+    Result joining = shell.run("operator members promote nexus-2");
+    assertThat(joining.err()).contains("nexus-2 will become a voter automatically", "it has 3 of 7 entries")
         .hasLineCount(1);
-    assertThat(joins.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    Result asks = shell.run("operator members promote nexus-3");
-    assertThat(asks.err()).contains("nexus-3 is not a voter: let it join").hasLineCount(1);
-    assertThat(asks.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(joining.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    Result requesting = shell.run("operator members promote nexus-3");
+    assertThat(requesting.err()).contains("nexus-3 is not a voter: let it join").hasLineCount(1);
+    assertThat(requesting.exitCode()).isEqualTo(ExitCode.CONFLICT);
     Result unknown = shell.run("operator members promote nexus-9");
     assertThat(unknown.err()).contains("'nexus-9' is not a member").hasLineCount(1);
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.CONFLICT);
@@ -210,19 +210,19 @@ class OperatorCommandsTest {
 
   @Test
   void membersRemovePrintsWarning() {
-    nexus.answer("/v1/cluster/members?action=remove", 200, "{'members':[],'warning':'records may be lost'}");
+    nexus.respond("/v1/cluster/members?action=remove", 200, "{'members':[],'warning':'records may be lost'}");
 
     assertThat(shell.run("operator members remove nexus-2").err()).isEqualTo("spike: records may be lost\n");
   }
 
   @Test
   void rotateRootPromptsBeforeDiscardingOnlyShards() {
-    nexus.answer(ROTATE, 200, "{'epoch':2}").answer(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':0}}");
+    nexus.respond(ROTATE, 200, "{'epoch':2}").respond(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':0}}");
     shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
     assertThat(shell.run("operator rotate root").err()).contains("backups of that epoch can never be restored");
 
-    nexus.answer(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':1}}");
+    nexus.respond(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':1}}");
     assertThat(shell.run("operator rotate root --drop-old-recovery").err())
         .contains("nobody has valid recovery shards");
     assertThat(nexus.requests).containsOnly(Routes.CLUSTER);
@@ -233,7 +233,7 @@ class OperatorCommandsTest {
   @Test
   void sealOfTenantHeldKeyPrompts() {
     String held = "{'tenants':[{'name':'acme','state':'%s','shards':5,'threshold':3}]}";
-    nexus.answer("/v1/tenants?action=get", 200, held.formatted("active")).answer("/v1/tenants?action=seal", 200,
+    nexus.respond("/v1/tenants?action=get", 200, held.formatted("active")).respond("/v1/tenants?action=seal", 200,
         held.formatted("sealed"));
     shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);

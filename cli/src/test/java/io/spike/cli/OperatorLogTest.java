@@ -30,7 +30,7 @@ class OperatorLogTest {
 
   @Test
   void entryIsPrintedAsTextOrJsonLine() {
-    nexus.answer(LOG, 200, "{'entries':[" + ENTRY + "],'next':8,'newest':7}");
+    nexus.respond(LOG, 200, "{'entries':[" + ENTRY + "],'next':8,'newest':7}");
     assertThat(shell.run("operator log --from 7 --kind SecretWritten")).isEqualTo(new Result(ExitCode.OK,
         "7  2026-01-02T03:04:05.600Z  SecretWritten  tenants/acme/db  v2  283 B  001122334455  spiffe://spike.ist/x  "
             + "keeps 10\n",
@@ -43,7 +43,7 @@ class OperatorLogTest {
   @Test
   void undecryptableEntriesAreListedAndReported() {
     String sealed = ENTRY.replaceFirst("'descriptor':\\{.*?}", "'withheld':'sealed'");
-    nexus.answer(LOG, 200, "{'entries':[" + sealed + "],'next':8,'newest':7}");
+    nexus.respond(LOG, 200, "{'entries':[" + sealed + "],'next':8,'newest':7}");
     Result result = shell.run("operator log");
     assertThat(result.out()).contains("SecretWritten");
     assertThat(result.err()).contains("entry 1.7 of tenant acme (sealed) has no details");
@@ -54,29 +54,29 @@ class OperatorLogTest {
   void reasonIsPrintedAtEndOfLine() {
     String restored = ENTRY.replace("SecretWritten", "Unsealed").replace("keeps 10", "from recovery shards")
         .replace("'reason':''", "'reason':'shard 1 by a, shard 3 by b'");
-    nexus.answer(LOG, 200, "{'entries':[" + restored + "],'next':8,'newest':7}");
+    nexus.respond(LOG, 200, "{'entries':[" + restored + "],'next':8,'newest':7}");
     assertThat(shell.run("operator log").out()).endsWith("  from recovery shards: shard 1 by a, shard 3 by b\n");
   }
 
   @Test
   void pagingStopsAtNewestOrRequestedEntry() {
-    nexus.answer(LOG + " {'from':0,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':5,'newest':7}")
-        .answer(LOG + " {'from':5,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':8,'newest':7}");
+    nexus.respond(LOG + " {'from':0,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':5,'newest':7}")
+        .respond(LOG + " {'from':5,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':8,'newest':7}");
     assertThat(shell.run("operator log").out()).hasLineCount(2);
-    nexus.answer(LOG + " {'from':0,'to':6,'kind':''}", 200, "{'entries':[],'next':6,'newest':9}")
-        .answer(LOG + " {'from':6,'to':6,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':7,'newest':9}");
+    nexus.respond(LOG + " {'from':0,'to':6,'kind':''}", 200, "{'entries':[],'next':6,'newest':9}")
+        .respond(LOG + " {'from':6,'to':6,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':7,'newest':9}");
     assertThat(shell.run("operator log --to 6").out()).hasLineCount(1);
     assertThat(nexus.requests).hasSize(4);
   }
 
   @Test
   void followPrintsNewEntriesUntilInterrupted() throws Exception {
-    nexus.answer(LOG, 200, "{'entries':[],'next':8,'newest':7}");
+    nexus.respond(LOG, 200, "{'entries':[],'next':8,'newest':7}");
     var following = new FutureTask<>(() -> shell.run("operator log --follow"));
     Thread thread = Thread.ofVirtual().start(following);
     await().until(() -> nexus.requests.contains(LOG + " {'from':8,'to':0,'kind':''}"));
-    nexus.answer(LOG + " {'from':8,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':9,'newest':8}");
-    nexus.answer(LOG, 200, "{'entries':[],'next':9,'newest':8}");
+    nexus.respond(LOG + " {'from':8,'to':0,'kind':''}", 200, "{'entries':[" + ENTRY + "],'next':9,'newest':8}");
+    nexus.respond(LOG, 200, "{'entries':[],'next':9,'newest':8}");
     await().until(() -> nexus.requests.contains(LOG + " {'from':9,'to':0,'kind':''}"));
     thread.interrupt();
     assertThat(following.get(10, TimeUnit.SECONDS).out()).contains("SecretWritten").hasLineCount(1);
@@ -85,13 +85,13 @@ class OperatorLogTest {
   @Test
   void followSurvivesOutageLongerThanTimeout() throws Exception {
     String next = LOG + " {'from':8,'to':0,'kind':''}";
-    nexus.answer(LOG, 200, "{'entries':[],'next':8,'newest':7}").answer(next, 503, "{'err':'state_not_ready'}");
+    nexus.respond(LOG, 200, "{'entries':[],'next':8,'newest':7}").respond(next, 503, "{'err':'state_not_ready'}");
     var following = new FutureTask<>(() -> shell.run("operator log --follow --timeout 2s"));
     Thread thread = Thread.ofVirtual().start(following);
     // Repetitions of a call have its ID.
     await().until(() -> new HashSet<>(nexus.requestIds).size() > 2);
-    nexus.answer(next, 200, "{'entries':[" + ENTRY + "],'next':9,'newest':8}")
-        .answer(LOG, 200, "{'entries':[],'next':9,'newest':8}");
+    nexus.respond(next, 200, "{'entries':[" + ENTRY + "],'next':9,'newest':8}")
+        .respond(LOG, 200, "{'entries':[],'next':9,'newest':8}");
     await().until(() -> nexus.requests.contains(LOG + " {'from':9,'to':0,'kind':''}"));
     thread.interrupt();
     Result result = following.get(10, TimeUnit.SECONDS);

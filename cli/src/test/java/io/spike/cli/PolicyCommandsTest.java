@@ -29,9 +29,9 @@ class PolicyCommandsTest {
       + "'version':3}";
   private static final String P2 = "{'id':'p2','name':'p2','spiffiedPattern':'^spiffe://b$','pathPattern':'^api$',"
       + "'permissions':['super'],'createdAt':'2026-01-02T03:04:05Z','updatedAt':'2026-01-02T03:04:05Z','version':1}";
-  private static final String ALL_OF_P1 = "{'spiffeidPattern':'','pathPattern':''}";
+  private static final String NO_FILTER = "{'spiffeidPattern':'','pathPattern':''}";
 
-  private static final String SOUND = "{'findings':[],'unchecked':0}";
+  private static final String NO_FINDINGS = "{'findings':[],'unchecked':0}";
 
   @RegisterExtension
   static final FakeNexus nexus = new FakeNexus();
@@ -59,14 +59,14 @@ class PolicyCommandsTest {
 
   @Test
   void createFailsIfPolicyExists() {
-    nexus.answer(PUT, 200, "{}");
+    nexus.respond(PUT, 200, "{}");
     String command = "policy create --name p1 --spiffeid-pattern ^spiffe://a/.*$ --path-pattern ^db/.*$ --permissions read,write";
     assertDone(shell.run(command), "Policy created successfully.\n");
     assertThat(nexus.requests).containsExactly(PUT + " {'name':'p1','spiffeidPattern':'^spiffe://a/.*$',"
         + "'pathPattern':'^db/.*$','permissions':['read','write'],'cas':0}",
         LINT + " {'policies':[{'name':'p1','spiffeidPattern':'^spiffe://a/.*$','pathPattern':'^db/.*$',"
             + "'permissions':['read','write']}]}");
-    nexus.answer(PUT, 409, "{'err':'entity_exists'}");
+    nexus.respond(PUT, 409, "{'err':'entity_exists'}");
     Result exists = shell.run(command);
     assertThat(exists.err()).isEqualTo("Error: Policy 'p1' already exists.\n");
     assertThat(exists.exitCode()).isEqualTo(ExitCode.CONFLICT);
@@ -75,7 +75,7 @@ class PolicyCommandsTest {
   /** What the multi-tenancy guide of SPIKE has people type. */
   @Test
   void createUsesTemplateAndFlagsOverrideIt() {
-    nexus.answer(PUT, 200, "{}");
+    nexus.respond(PUT, 200, "{}");
     shell.environment.put("SPIKE_TRUST_ROOT", "example.org");
     assertDone(shell.run("policy create --template tenant-workload-read --tenant pepsi"),
         "Policy created successfully.\n");
@@ -113,7 +113,7 @@ class PolicyCommandsTest {
 
   @Test
   void getPrintsUpstreamFormats() {
-    nexus.answer(GET, 200, P1);
+    nexus.respond(GET, 200, P1);
     assertDone(shell.run("policy get p1"),
         "POLICY DETAILS\n=============\n\nName: p1\nSPIFFE ID Pattern: ^spiffe://a/.*$\n"
             + "Path Pattern: ^db/.*$\nPermissions: read, write\nCreated At: 2026-01-02T03:04:05Z\n"
@@ -134,13 +134,13 @@ class PolicyCommandsTest {
     assertThat(shell.run("policy get p1 -f json").out()).startsWith("{\n  \"id\": \"p1\",\n  \"name\": \"p1\",\n"
         + "  \"spiffiedPattern\": \"^spiffe://a/.*$\",\n  \"pathPattern\": \"^db/.*$\",\n  \"permissions\": [\n");
     assertThat(nexus.requests).hasSize(3).allMatch((GET + " {'id':'p1'}")::equals);
-    nexus.answer(GET, 404, "{'err':'api_not_found'}");
+    nexus.respond(GET, 404, "{'err':'api_not_found'}");
     assertThat(shell.run("policy get p1").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
   }
 
   @Test
   void getShowsRequestedVersion() {
-    nexus.answer(GET + " {'id':'p1','version':3}", 200, P1);
+    nexus.respond(GET + " {'id':'p1','version':3}", 200, P1);
     assertThat(shell.run("policy get p1 --version 3").out()).startsWith("POLICY DETAILS\n=============\n\nName: p1\n");
     assertThat(shell.run("policy get p1 -v x").err()).isEqualTo("Error: Invalid version number: x\n");
   }
@@ -149,9 +149,9 @@ class PolicyCommandsTest {
   void historyPrintsAllPages() {
     String history = "/v1/acl/history";
     String admin = "'time':'2026-01-02T03:05:00Z','actor':'spiffe://a/admin'}";
-    nexus.answer(history + " {'name':'p1','from':0}", 200, "{'changes':[{'version':12,'deleted':true,'position':'1.57',"
+    nexus.respond(history + " {'name':'p1','from':0}", 200, "{'changes':[{'version':12,'deleted':true,'position':'1.57',"
         + admin + ",{'version':12,'deleted':false,'position':'1.42'," + admin + "],'next':9}");
-    nexus.answer(history + " {'name':'p1','from':9}", 200,
+    nexus.respond(history + " {'name':'p1','from':9}", 200,
         "{'changes':[{'version':11,'deleted':false,'position':'1.9'," + admin + "]}");
     assertDone(shell.run("policy history p1"), """
         VERSION  CHANGE   POSITION  TIME                  BY
@@ -171,7 +171,7 @@ class PolicyCommandsTest {
           actor: spiffe://a/admin
         - version: 12
         """);
-    nexus.answer(history + " {'name':'p2','from':0}", 404, "{'err':'api_not_found'}");
+    nexus.respond(history + " {'name':'p2','from':0}", 404, "{'err':'api_not_found'}");
     assertThat(shell.run("policy history p2").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
     assertThat(shell.run("policy history").err())
         .isEqualTo("Error: Invalid input provided: a policy name is required.\n");
@@ -179,12 +179,12 @@ class PolicyCommandsTest {
 
   @Test
   void listShowsNames() {
-    nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
+    nexus.respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
     assertDone(shell.run("policy list"), "POLICIES\n========\n\nName: p1\n--------\n\nName: p2\n--------\n\n\n");
     assertThat(shell.run("policy list -f json").out())
         .startsWith("[\n  {\n    \"id\": \"p1\",\n    \"name\": \"p1\",\n");
     assertThat(shell.run("policy list -f yaml").out()).startsWith("- id: p1\n  name: p1\n").contains("\n- id: p2\n");
-    nexus.answer(LIST, 200, "{'policies':[]}");
+    nexus.respond(LIST, 200, "{'policies':[]}");
     assertDone(shell.run("policy list --path-pattern ^db$"), "No policies found.\n");
     assertThat(nexus.requests.getLast()).isEqualTo(LIST + " {'spiffeidPattern':'','pathPattern':'^db$'}");
     assertDone(shell.run("policy list -f json"), "[]\n");
@@ -193,7 +193,7 @@ class PolicyCommandsTest {
   @ParameterizedTest
   @CsvSource({"y,true", "Y,true", "yes,false", "n,false", "'',false"})
   void deletePromptsAndUsesCas(String input, boolean deletes) {
-    nexus.answer(GET, 200, P1).answer(DELETE, 200, "{}");
+    nexus.respond(GET, 200, P1).respond(DELETE, 200, "{}");
     shell.input = (input + "\n").getBytes(UTF_8);
     assertDone(shell.run("policy delete p1"), "Are you sure you want to delete policy 'p1'? (y/N): "
         + (deletes ? "Policy deleted successfully.\n" : "Operation canceled.\n"));
@@ -210,7 +210,7 @@ class PolicyCommandsTest {
     file("policies/readme.txt", "no policy");
     file("p3.yml",
         "name: p3\nspiffeidPattern: ^spiffe://c$\npathPattern: ^c$\npermissions:\n  - list\ndescription: ignored\n");
-    nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").answer(PUT, 200, "{}").answer(LINT, 200, SOUND);
+    nexus.respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").respond(PUT, 200, "{}").respond(LINT, 200, NO_FINDINGS);
     assertDone(shell.run("policy apply -f policies -f p3.yml --dry-run"), """
           p1
         ~ p2
@@ -221,7 +221,7 @@ class PolicyCommandsTest {
             + pathPattern: ^c$
             + permissions: list
         """);
-    assertThat(nexus.requests).hasSize(2).endsWith(LIST + " " + ALL_OF_P1);
+    assertThat(nexus.requests).hasSize(2).endsWith(LIST + " " + NO_FILTER);
     assertDone(shell.run("policy apply --file policies --file p3.yml"), "Policy 'p1' applied successfully\n"
         + "Policy 'p2' applied successfully\nPolicy 'p3' applied successfully\n");
     assertThat(nexus.requests.subList(4, nexus.requests.size())).containsExactly(
@@ -234,7 +234,7 @@ class PolicyCommandsTest {
     String p1 = "name: p1\nspiffeidPattern: ^spiffe://a/.*$\npathPattern: ^db/.*$\npermissions: [read, write]\n";
     String p2 = "name: p2\nspiffeidPattern: ^spiffe://b$\npathPattern: ^api$\npermissions: [super]\n";
     file("p1.yaml", "---\n" + p1 + "---\n" + p2 + "---\n");
-    nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").answer(LINT, 200, SOUND);
+    nexus.respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").respond(LINT, 200, NO_FINDINGS);
     assertDone(shell.run("policy apply -f p1.yaml --prune --dry-run"), "  p1\n  p2\n");
     file("p1.yaml", p1);
     file("mounted/data/p2.yaml", p2);
@@ -246,7 +246,7 @@ class PolicyCommandsTest {
   @Test
   void pruneDeletesUnlistedPoliciesAfterConfirmation() throws IOException {
     file("p1.yaml", "name: p1\nspiffeidPattern: ^spiffe://a/.*$\npathPattern: ^db/.*$\npermissions: [read, write]\n");
-    nexus.answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").answer(DELETE, 200, "{}");
+    nexus.respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").respond(DELETE, 200, "{}");
     String shown = "- p2\n    - spiffeidPattern: ^spiffe://b$\n    - pathPattern: ^api$\n    - permissions: super\n";
     assertDone(shell.run("policy apply -f p1.yaml --prune --dry-run"), "  p1\n" + shown);
     shell.input = "n\n".getBytes(UTF_8);
@@ -261,7 +261,7 @@ class PolicyCommandsTest {
   @ParameterizedTest
   @CsvSource({"get p1 -f yaml,1", "get p1 -f json,1", "list -f yaml,2", "list -f json,2"})
   void printedPoliciesReapplyUnchanged(String command, int count) {
-    nexus.answer(GET, 200, P1).answer(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
+    nexus.respond(GET, 200, P1).respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}");
     shell.input = shell.run("policy " + command).out().getBytes(UTF_8);
     Result unchanged = shell.run("policy apply -f - --dry-run");
     assertThat(unchanged.out()).as(unchanged.err()).isEqualTo(count == 1 ? "  p1\n" : "  p1\n  p2\n");
@@ -298,9 +298,9 @@ class PolicyCommandsTest {
         .isEqualTo("Error: " + directory.resolve("p.yaml") + ", line 1: invalid UTF-8; save the file as UTF-8.\n");
     assertThat(shell.run("policy apply --file none.yaml").err())
         .isEqualTo("Error: Error reading policy file: [fs_file_open_failed] file none.yaml does not exist\n");
-    String sound = "name: p\nspiffeidPattern: ^spiffe://a$\npathPattern: ^x$\npermissions: [read]\n";
-    file("d/1.yaml", sound);
-    file("d/2.yaml", sound);
+    String valid = "name: p\nspiffeidPattern: ^spiffe://a$\npathPattern: ^x$\npermissions: [read]\n";
+    file("d/1.yaml", valid);
+    file("d/2.yaml", valid);
     assertThat(shell.run("policy apply -f d").err())
         .isEqualTo("Error: " + directory.resolve("d/2.yaml") + ", line 1: policy 'p' is defined more than once.\n");
     assertThat(shell.connections).hasValue(0);
@@ -309,20 +309,20 @@ class PolicyCommandsTest {
   @Test
   void explainNamesDecidingPolicyAndSetsExitCode() {
     String explain = "/v1/acl/explain";
-    String ask = "policy explain --spiffeid spiffe://a/b --path db/x --action read";
+    String command = "policy explain --spiffeid spiffe://a/b --path db/x --action read";
     String p1 = "{'name':'p1','version':3,'position':'1.42'}";
-    nexus.answer(explain, 200, "{'allowed':true,'reason':'policy p1 version 3','policy':" + p1 + ",'near':[]}");
-    assertDone(shell.run(ask), "Allowed: policy p1 version 3, written at 1.42\n");
+    nexus.respond(explain, 200, "{'allowed':true,'reason':'policy p1 version 3','policy':" + p1 + ",'near':[]}");
+    assertDone(shell.run(command), "Allowed: policy p1 version 3, written at 1.42\n");
     assertThat(nexus.requests).containsExactly(explain + " {'spiffeid':'spiffe://a/b','path':'db/x','action':'read'}");
-    assertDone(shell.run(ask + " -f yaml"), "allowed: true\nreason: policy p1 version 3\npolicy:\n  name: p1\n"
+    assertDone(shell.run(command + " -f yaml"), "allowed: true\nreason: policy p1 version 3\npolicy:\n  name: p1\n"
         + "  version: 3\n  position: \"1.42\"\nnear: []\n");
-    nexus.answer(explain, 200, "{'allowed':false,'reason':'no policy allows read','policy':null,'near':["
+    nexus.respond(explain, 200, "{'allowed':false,'reason':'no policy allows read','policy':null,'near':["
         + "{'name':'p2','version':1,'position':'1.40','missing':'does not grant this permission'}]}");
-    Result denied = shell.run(ask);
+    Result denied = shell.run(command);
     assertThat(denied.out()).isEqualTo(
         "Denied: no policy allows read\n  policy p2 version 1, written at 1.40, does not grant this permission\n");
     assertThat(denied.exitCode()).isEqualTo(ExitCode.DENIED);
-    assertThat(shell.run(ask + " --format json").out()).isEqualTo("""
+    assertThat(shell.run(command + " --format json").out()).isEqualTo("""
         {
           "allowed": false,
           "reason": "no policy allows read",
@@ -344,11 +344,11 @@ class PolicyCommandsTest {
 
   @Test
   void lintChecksStoredOrFilePolicies() throws IOException {
-    nexus.answer(LINT, 200, "{'findings':[],'unchecked':0}");
+    nexus.respond(LINT, 200, "{'findings':[],'unchecked':0}");
     assertDone(shell.run("policy lint"), "");
     assertThat(nexus.requests).containsExactly(LINT + " {'policies':[]}");
     file("p/p1.yaml", "name: p1\nspiffeidPattern: ^spiffe://a.b$\npathPattern: ^db/.*$\npermissions: [read]\n");
-    nexus.answer(LINT, 200, "{'findings':[{'policy':'p1','rule':'unescaped-dot','text':'a dot'}],'unchecked':2}");
+    nexus.respond(LINT, 200, "{'findings':[{'policy':'p1','rule':'unescaped-dot','text':'a dot'}],'unchecked':2}");
     Result found = shell.run("policy lint p");
     assertThat(nexus.requests.getLast()).isEqualTo(LINT
         + " {'policies':[{'name':'p1','spiffeidPattern':'^spiffe://a.b$','pathPattern':'^db/.*$','permissions':['read']}]}");
@@ -362,7 +362,7 @@ class PolicyCommandsTest {
 
   @Test
   void createWarnsIfLintIsDenied() {
-    nexus.answer(PUT, 200, "{}").answer(LINT, 401, "{'err':'access_unauthorized'}");
+    nexus.respond(PUT, 200, "{}").respond(LINT, 401, "{'err':'access_unauthorized'}");
     Result result = shell
         .run("policy create --name p --spiffeid-pattern spiffe://a --path-pattern db --permissions read");
     assertThat(result.exitCode()).isZero();
@@ -372,15 +372,15 @@ class PolicyCommandsTest {
   @Test
   void lintFindingsWarnOrFailWithStrict() throws IOException {
     file("p1.yaml", "name: p1\nspiffeidPattern: ^spiffe://a.b$\npathPattern: ^db/.*$\npermissions: [read]\n");
-    nexus.answer(PUT, 200, "{}").answer(LIST, 200, "{'policies':[]}").answer(LINT, 200,
+    nexus.respond(PUT, 200, "{}").respond(LIST, 200, "{'policies':[]}").respond(LINT, 200,
         "{'findings':[{'policy':'p1','rule':'unescaped-dot','text':'a dot'}],'unchecked':0}");
-    String said = "spike: p1: unescaped-dot: a dot\n";
+    String warning = "spike: p1: unescaped-dot: a dot\n";
     assertThat(shell.run("policy apply -f p1.yaml --strict")).isEqualTo(new Result(ExitCode.USAGE, "",
-        said + "Error: nothing was changed: there are lint findings and --strict is set.\n"));
+        warning + "Error: nothing was changed: there are lint findings and --strict is set.\n"));
     assertThat(nexus.requests).hasSize(1);
     assertThat(shell.run("policy apply -f p1.yaml"))
-        .isEqualTo(new Result(ExitCode.OK, "Policy 'p1' applied successfully\n", said));
+        .isEqualTo(new Result(ExitCode.OK, "Policy 'p1' applied successfully\n", warning));
     assertThat(shell.run("policy create --name p1 --spiffeid-pattern ^spiffe://a.b$ --path-pattern ^db/.*$"
-        + " --permissions read")).isEqualTo(new Result(ExitCode.OK, "Policy created successfully.\n", said));
+        + " --permissions read")).isEqualTo(new Result(ExitCode.OK, "Policy created successfully.\n", warning));
   }
 }

@@ -7,7 +7,7 @@ import io.spike.api.AuditFindings;
 import io.spike.api.AuditSpan;
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.Shell.Result;
-import io.spike.cli.audit.Bundles;
+import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
@@ -32,15 +32,15 @@ class ProvenQueryTest {
   private Path directory;
   @RegisterExtension
   static final FakeNexus nexus = new FakeNexus();
-  private Bundles log;
+  private TestAuditLog log;
   private final Shell shell = nexus.shell();
   private String file = "";
 
   @BeforeEach
   void start() throws IOException {
-    log = Bundles.in(directory.resolve("store"));
+    log = TestAuditLog.create(directory.resolve("store"));
     file = directory.resolve("answer.json").toString();
-    nexus.answer("/v1/audit/key", 200, log.key());
+    nexus.respond("/v1/audit/key", 200, log.key());
   }
 
   @AfterEach
@@ -73,14 +73,14 @@ class ProvenQueryTest {
     return process.waitFor() + " " + Files.readString(out);
   }
 
-  private void without(AuditFindings whole, int entry, int answer) throws IOException {
+  private void writeWithout(AuditFindings whole, int entry, int recordIndex) throws IOException {
     AuditSpan span = whole.span();
     List<AuditSpan.Entry> entries = new ArrayList<>(span.entries());
     AuditSpan.Entry old = entries.remove(entry);
-    if (answer >= 0) {
-      List<byte[]> answers = new ArrayList<>(old.answers());
-      answers.remove(answer);
-      entries.add(entry, new AuditSpan.Entry(old.entry(), old.parts(), old.seed(), answers));
+    if (recordIndex >= 0) {
+      List<byte[]> accessEntry = new ArrayList<>(old.answers());
+      accessEntry.remove(recordIndex);
+      entries.add(entry, new AuditSpan.Entry(old.entry(), old.parts(), old.seed(), accessEntry));
     }
     Files.write(Path.of(file), AuditCodecs.FINDINGS.encode(new AuditFindings(whole.format(), whole.query(), List.of(),
         new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries,
@@ -89,30 +89,30 @@ class ProvenQueryTest {
 
   @Test
   void proofVerifiesAndDetectsOmissions() throws Exception {
-    long answers = log.answered();
-    nexus.answer(QUERY, 200, page(record(answers, 0), "n", 4, answers))
-        .answer(QUERY + " {'path':'db/creds','from':4,'after':'n','limit':100}", 200,
-            page(record(6, 0), "", 4, answers + 100))
-        .answer("/v1/audit/span {'first':4,'last':" + answers + ",'support':true}", 200, log.span(4, answers));
+    long accessEntry = log.recordAccesses();
+    nexus.respond(QUERY, 200, page(record(accessEntry, 0), "n", 4, accessEntry))
+        .respond(QUERY + " {'path':'db/creds','from':4,'after':'n','limit':100}", 200,
+            page(record(6, 0), "", 4, accessEntry + 100))
+        .respond("/v1/audit/span {'first':4,'last':" + accessEntry + ",'support':true}", 200, log.span(4, accessEntry));
     Result found = shell.run("audit", "query", "--path", "db/creds", "--from", "4", "--prove", file);
     assertThat(found.err()).isEmpty();
-    assertThat(found.out()).hasLineCount(3).contains("1." + answers, "1.6");
+    assertThat(found.out()).hasLineCount(3).contains("1." + accessEntry, "1.6");
 
-    String query = "--path 'db/creds' --from 4 --to " + answers;
+    String query = "--path 'db/creds' --from 4 --to " + accessEntry;
     assertThat(verify().out()).contains("Query      " + query + "\n",
         "Found      2, marked * among all records in the range\n",
-        "Entries    4 to " + answers + ", complete", "\n6 *        ", "\n4          ")
-        .containsPattern("\n" + answers + " +[^*\n]* db/other ")
-        .containsPattern("\n" + answers + " \\* +[^\n]* db/creds ");
+        "Entries    4 to " + accessEntry + ", complete", "\n6 *        ", "\n4          ")
+        .containsPattern("\n" + accessEntry + " +[^*\n]* db/other ")
+        .containsPattern("\n" + accessEntry + " \\* +[^\n]* db/creds ");
     assertThat(python()).startsWith("0 proven").contains("found: 2, by \"" + query + "\"");
 
     AuditFindings whole = AuditCodecs.FINDINGS.decode(Files.readAllBytes(Path.of(file)));
     for (int entry = 0; entry < whole.span().entries().size(); entry++) {
-      without(whole, entry, -1);
+      writeWithout(whole, entry, -1);
       assertThat(verify().exitCode()).as("without entry %d", entry).isEqualTo(ExitCode.VERIFICATION_FAILED);
     }
     assertThat(python()).startsWith("8 not proven");
-    without(whole, (int) (answers - 4), 0);
+    writeWithout(whole, (int) (accessEntry - 4), 0);
     assertThat(verify().err()).contains("the access records do not match entry", ": one is missing or was modified");
     assertThat(python()).startsWith("8 not proven").contains("an answer is missing");
   }
@@ -121,11 +121,11 @@ class ProvenQueryTest {
   void proofReplacesFileOnlyOnSuccess() throws Exception {
     Files.writeString(Path.of(file), "earlier");
     Files.setPosixFilePermissions(Path.of(file), PosixFilePermissions.fromString("rw-r--r--"));
-    nexus.answer(QUERY, 200, page("", "", 4, 5)).answer("/v1/audit/span", 500, "");
+    nexus.respond(QUERY, 200, page("", "", 4, 5)).respond("/v1/audit/span", 500, "");
     assertThat(shell.run("audit", "query", "--prove", file).exitCode()).isNotZero();
     assertThat(Path.of(file)).hasContent("earlier");
 
-    nexus.answer("/v1/audit/span", 200, log.span(4, 5));
+    nexus.respond("/v1/audit/span", 200, log.span(4, 5));
     assertThat(shell.run("audit", "query", "--from", "4", "--prove", file).err())
         .startsWith("Error: The result cannot be proven: record 0 of entry 4 matches the query");
     assertThat(Path.of(file)).hasContent("earlier");
@@ -147,9 +147,9 @@ class ProvenQueryTest {
 
   @Test
   void expiredRecordsRequireRemovedFlag() throws Exception {
-    long answers = log.answered();
-    log.expire(answers);
-    Files.writeString(Path.of(file), log.span(answers, answers));
+    long accessEntry = log.recordAccesses();
+    log.expire(accessEntry);
+    Files.writeString(Path.of(file), log.span(accessEntry, accessEntry));
     assertThat(verify())
         .isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "", "Error: Verification failed: the span lacks "
             + "the records of 1 of its entries, which were removed by retention or tenant erasure. Use --removed to accept this.\n"));
@@ -160,15 +160,15 @@ class ProvenQueryTest {
 
   @Test
   void verifyRejectsNonMatchingOrDuplicateResults() throws Exception {
-    long answers = log.answered();
-    AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, answers).getBytes(UTF_8));
-    for (AuditFindings.Found wrong : List.of(new AuditFindings.Found(2, 0), new AuditFindings.Found(answers + 1, 0),
-        new AuditFindings.Found(4, 1), new AuditFindings.Found(4, -1), new AuditFindings.Found(answers, 2))) {
-      write(List.of(new AuditFindings.Found(answers, 1), wrong), span);
+    long accessEntry = log.recordAccesses();
+    AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, accessEntry).getBytes(UTF_8));
+    for (AuditFindings.Found wrong : List.of(new AuditFindings.Found(2, 0), new AuditFindings.Found(accessEntry + 1, 0),
+        new AuditFindings.Found(4, 1), new AuditFindings.Found(4, -1), new AuditFindings.Found(accessEntry, 2))) {
+      write(List.of(new AuditFindings.Found(accessEntry, 1), wrong), span);
       assertThat(verify().err()).contains("which does not match the query");
       assertThat(python()).startsWith("8 not proven");
     }
-    AuditFindings.Found last = new AuditFindings.Found(answers, 1);
+    AuditFindings.Found last = new AuditFindings.Found(accessEntry, 1);
     write(List.of(last), span);
     assertThat(verify().out()).contains("Found      1, ");
     assertThat(python()).startsWith("0 proven");
@@ -185,7 +185,7 @@ class ProvenQueryTest {
 
   @Test
   void proveRejectsOversizedRangeAndCounts() {
-    nexus.answer(QUERY, 200, page("", "n", 7, 1007));
+    nexus.respond(QUERY, 200, page("", "n", 7, 1007));
     assertThat(shell.run("audit", "query", "--prove", file)).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: the query covers 1001 log entries (7 to 1007), but a proof is limited to 1000; narrow it with --since"
             + " and --until, or with --from and --to.\n"));

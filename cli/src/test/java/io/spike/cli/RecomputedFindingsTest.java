@@ -9,7 +9,7 @@ import io.spike.api.AuditQuery;
 import io.spike.api.AuditSpan;
 import io.spike.api.Printable;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.cli.audit.Bundles;
+import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.audit.ProvenQuery;
 import io.spike.store.index.OperationWords;
@@ -36,13 +36,13 @@ class RecomputedFindingsTest {
 
   @TempDir
   private Path directory;
-  private Bundles log;
+  private TestAuditLog log;
   private final Map<String, Integer> expected = new LinkedHashMap<>();
   private final Map<String, String> queries = new LinkedHashMap<>();
 
   @BeforeEach
   void open() throws IOException {
-    log = Bundles.in(directory.resolve("store"));
+    log = TestAuditLog.create(directory.resolve("store"));
   }
 
   @AfterEach
@@ -84,22 +84,22 @@ class RecomputedFindingsTest {
 
   @Test
   void verifiersAcceptOnlyExactIndexResult() throws Exception {
-    log.answered();
-    log.policies();
-    log.tenantActivity();
+    log.recordAccesses();
+    log.addPolicyHistory();
+    log.addTenantActivity();
     Instant middle = Instant.parse(log.bundle(12).record().time());
     Random random = new Random(34);
-    List<AuditQuery> asked = new ArrayList<>();
-    asked.add(new AuditQuery(null, Bundles.PRESENTER, "", "", "", "", "", "", "", null, null, 4, 0, "", 0, ""));
-    List<String> logins = List.of(Bundles.LOGIN, "*", "*:o'neil[?]*@**.com");
+    List<AuditQuery> cases = new ArrayList<>();
+    cases.add(new AuditQuery(null, TestAuditLog.PRESENTER, "", "", "", "", "", "", "", null, null, 4, 0, "", 0, ""));
+    List<String> logins = List.of(TestAuditLog.LOGIN, "*", "*:o'neil[?]*@**.com");
     for (String login : logins) {
-      asked.add(new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 4, 0, "", 0, "", login));
+      cases.add(new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 4, 0, "", 0, "", login));
     }
     for (String operation : OperationWords.all()) {
-      asked.add(new AuditQuery(null, "", "", "", operation, "", "", "", "", null, null, 4, 0, "", 0, ""));
+      cases.add(new AuditQuery(null, "", "", "", operation, "", "", "", "", null, null, 4, 0, "", 0, ""));
     }
     for (int i = 0; i < 150; i++) {
-      asked.add(new AuditQuery(random.nextBoolean() ? null : random.nextBoolean() ? "" : "pepsi",
+      cases.add(new AuditQuery(random.nextBoolean() ? null : random.nextBoolean() ? "" : "pepsi",
           pick(random, "spiffe://spike.ist/app", "spiffe://spike.ist/spike/pilot/role/superuser"),
           pick(random, "db/creds", "tenants/pepsi/db/creds", "tenants/pepsi/it's --node 'x", "pepsi", "readers"),
           pick(random, "tenants/pe", "tenants/pepsi/db/", "db"), pick(random, "secret", "tenant", "secret get"),
@@ -108,9 +108,9 @@ class RecomputedFindingsTest {
           random.nextInt(5) == 0 ? middle.plusSeconds(2) : null, 4, 0, "", 0, ""));
     }
     AuditSpan span = span(4, log.size());
-    List<List<Found>> results = log.found(asked, directory.resolve("index"));
-    for (int i = 0; i < asked.size(); i++) {
-      String query = ProvenQuery.text(asked.get(i), log.size());
+    List<List<Found>> results = log.search(cases, directory.resolve("index"));
+    for (int i = 0; i < cases.size(); i++) {
+      String query = ProvenQuery.text(cases.get(i), log.size());
       List<Found> found = results.get(i);
       if (found.isEmpty()) {
         // Signatures are slow in Python: a sample of the many empty results is enough.
@@ -135,8 +135,8 @@ class RecomputedFindingsTest {
 
   @Test
   void verifiersPrintEscapedLogin() throws Exception {
-    log.tenantActivity();
-    long write = log.found(List.of(AuditQuery.EVERYTHING.withLogin(Bundles.LOGIN)), directory.resolve("index"))
+    log.addTenantActivity();
+    long write = log.search(List.of(AuditQuery.EVERYTHING.withLogin(TestAuditLog.LOGIN)), directory.resolve("index"))
         .getFirst().stream().mapToLong(Found::sequence).min().orElseThrow();
     expect(PROVEN, AuditCodecs.BUNDLE.encode(log.bundle(write)));
     expect(PROVEN, AuditCodecs.SPAN.encode(span(write, write + 1)));
@@ -144,7 +144,7 @@ class RecomputedFindingsTest {
 
     List<String> printed = expected.keySet().stream()
         .map(file -> Shell.real().run("audit", "verify", file, "--log-key", log.key()).out()).toList();
-    String login = Printable.line(Bundles.LOGIN);
+    String login = Printable.line(TestAuditLog.LOGIN);
     assertThat(printed.getFirst()).contains("\nLogin      " + login + "\n");
     assertThat(printed.getLast().lines()).filteredOn(line -> line.contains("(login " + login + ")")).hasSize(2);
     assertThat(directory.resolve("out")).content()
@@ -168,28 +168,28 @@ class RecomputedFindingsTest {
 
   @Test
   void firstFormatFindingsAreRecomputed() throws Exception {
-    long answers = log.answered();
-    AuditSpan span = span(1, answers);
+    long accessEntry = log.recordAccesses();
+    AuditSpan span = span(1, accessEntry);
     String query = "--path 'db/creds' --outcome 'done' --from '1.1' --to '1.9999'";
-    expect(PROVEN, AuditFindings.FORMAT, query, List.of(new Found(answers, 0)), span);
+    expect(PROVEN, AuditFindings.FORMAT, query, List.of(new Found(accessEntry, 0)), span);
     expect(REJECTED, AuditFindings.FORMAT, query, List.of(), span);
     expect(PROVEN, AuditFindings.FORMAT, "--path 'it's' --since 2026-01-01T00:00:00Z", List.of(), span);
     assertBothVerifiers();
   }
 
-  private byte[] stripped(AuditSpan span, int index, boolean answers) {
+  private byte[] stripped(AuditSpan span, int index, boolean stripAccessRecords) {
     List<AuditSpan.Entry> entries = new ArrayList<>(span.entries());
     AuditSpan.Entry old = entries.get(index);
-    entries.set(index, new AuditSpan.Entry(old.entry(), answers ? old.parts() : List.of(), old.seed(),
-        answers ? List.of() : old.answers()));
+    entries.set(index, new AuditSpan.Entry(old.entry(), stripAccessRecords ? old.parts() : List.of(), old.seed(),
+        stripAccessRecords ? List.of() : old.answers()));
     return AuditCodecs.SPAN.encode(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(),
         span.beside(), entries, span.support()));
   }
 
   @Test
   void removedFlagAcceptsOnlyLoggedRemovals() throws Exception {
-    long expired = log.answered();
-    long kept = log.answered(3);
+    long expired = log.recordAccesses();
+    long kept = log.recordAccesses(3);
     expect(REJECTED, stripped(span(expired, expired), 0, true));
     log.expire(expired);
     AuditSpan span = span(4, kept);

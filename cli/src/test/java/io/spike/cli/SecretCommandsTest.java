@@ -151,20 +151,20 @@ class SecretCommandsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("outputs")
-  void commandSendsOneRequestAndPrintsUpstreamFormat(String command, String target, String answer, String out,
+  void commandSendsOneRequestAndPrintsUpstreamFormat(String command, String target, String response, String out,
       String body) {
-    nexus.answer(target, 200, answer);
+    nexus.respond(target, 200, response);
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(result.out()).isEqualTo(out);
     assertThat(result.err())
-        .isEqualTo(answer.startsWith("{'currentVersion'") ? "spike: the secret now has no current version\n" : "");
+        .isEqualTo(response.startsWith("{'currentVersion'") ? "spike: the secret now has no current version\n" : "");
     assertThat(nexus.requests).containsExactly(target + " " + body);
   }
 
   @Test
   void metadataGetShowsSettingsCustomMetadataAndExpiry() {
-    nexus.answer(DETAILS, 200, TWO_VERSIONS
+    nexus.respond(DETAILS, 200, TWO_VERSIONS
         .replace("'versions':",
             "'casRequired':true,'deleteVersionAfter':'1h0m0s','customMetadata':{'owner':'web'},'versions':")
         .replace("'keys':['k']", "'keys':['k'],'expiryTime':'2026-01-02T04:04:06Z'")
@@ -188,9 +188,9 @@ class SecretCommandsTest {
       secret get a       | 401 | {'data':null,'err':'access_unauthorized'} | 3 | Unauthorized access.
       secret get a -v -1 | 404 | {'data':null,'err':'api_not_found'}    | 4 | Resource not found.
       """)
-  void getFailurePrintsUpstreamMessageAndExitCode(String command, int status, String answer, int exitCode,
+  void getFailurePrintsUpstreamMessageAndExitCode(String command, int status, String response, int exitCode,
       String message) {
-    nexus.answer(GET, status, answer);
+    nexus.respond(GET, status, response);
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(exitCode);
     assertThat(result.out()).isEmpty();
@@ -205,7 +205,7 @@ class SecretCommandsTest {
       500 | 2 | Error: Failed to connect to SPIKE Nexus: 127.0.0.1:PORT responded with status 500.
       """)
   void otherErrorsNameNodeAndStatus(int status, int exitCode, String message) {
-    nexus.answer(WRITE, status, "{'err':'x'}");
+    nexus.respond(WRITE, status, "{'err':'x'}");
     assertThat(shell.run("secret put a k=v")).isEqualTo(
         new Result(exitCode, "", message.replace("PORT", Integer.toString(nexus.address().getPort())) + "\n"));
   }
@@ -213,7 +213,7 @@ class SecretCommandsTest {
   @ParameterizedTest
   @CsvSource({"sealed, 6", "no-leader, 6", "uninitialized, 6", "lagging, 6", "overloaded, 2", "timeout, 2"})
   void notReadyErrorIncludesReason(String reason, int exitCode) {
-    nexus.answer(NAMES, 503, "{'names':[],'next':'','err':'state_not_ready'}", "X-Spike-Reason", reason);
+    nexus.respond(NAMES, 503, "{'names':[],'next':'','err':'state_not_ready'}", "X-Spike-Reason", reason);
     Result result = shell.run("secret list --timeout 1s");
     assertThat(result.exitCode()).isEqualTo(exitCode);
     assertThat(result.err()).startsWith("Error: ").contains("503 (" + reason + ")").hasLineCount(1);
@@ -222,16 +222,16 @@ class SecretCommandsTest {
 
   @Test
   void unknownWriteOutcomeSuggestsSafeRetry() {
-    nexus.answer(WRITE, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
+    nexus.respond(WRITE, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
     assertThat(shell.run("secret put a k=v --timeout 1s --request-id again").err())
         .contains("the write may have been applied: retry it safely with --request-id again");
-    nexus.answer(GET, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
+    nexus.respond(GET, 503, "{'err':'state_not_ready'}", "X-Spike-Reason", "timeout");
     assertThat(shell.run("secret get a --timeout 1s").err()).doesNotContain("may have been applied");
   }
 
   @Test
   void givenRequestIdIsSent() {
-    nexus.answer(WRITE, 200, WRITTEN);
+    nexus.respond(WRITE, 200, WRITTEN);
     shell.run("secret put a k=v --request-id mine");
     assertThat(nexus.requestIds).containsExactly("mine");
   }
@@ -245,14 +245,14 @@ class SecretCommandsTest {
       secret list --consistency linearizable             | null null
       """)
   void readsSendAsOfAndConsistencyHeaders(String command, String mode) {
-    nexus.answer(GET, 200, TWO_KEYS).answer(NAMES, 200, TWO_NAMES).answer(DETAILS, 200, TWO_VERSIONS);
+    nexus.respond(GET, 200, TWO_KEYS).respond(NAMES, 200, TWO_NAMES).respond(DETAILS, 200, TWO_VERSIONS);
     assertThat(shell.run(command).exitCode()).isEqualTo(ExitCode.OK);
-    assertThat(nexus.modes).containsExactly(mode);
+    assertThat(nexus.readModes).containsExactly(mode);
   }
 
   @Test
   void erasedValueIsReportedAsGone() {
-    nexus.answer(GET, 410, "{'data':null,'err':'value_erased'}", "X-Spike-Message", "its value was erased since");
+    nexus.respond(GET, 410, "{'data':null,'err':'value_erased'}", "X-Spike-Message", "its value was erased since");
     assertThat(shell.run("secret get a --as-of 1.7")).isEqualTo(new Result(ExitCode.CONFLICT, "",
         "Error: The requested data is no longer available: 127.0.0.1:" + nexus.address().getPort()
             + " responded: its value was erased since.\n"));
@@ -315,7 +315,7 @@ class SecretCommandsTest {
       "'\n', ''", "'two\nlines\n', 'two\nlines\n'", "'two\r\nlines\r\n', 'two\r\nlines\r\n'",
       "'two\nlines', 'two\nlines'"})
   void trailingNewlineIsStrippedOnlyFromSingleLine(String input, String value) {
-    nexus.answer(WRITE, 200, WRITTEN);
+    nexus.respond(WRITE, 200, WRITTEN);
     shell.input = input.getBytes(UTF_8);
     assertThat(shell.run("secret put a k=- j=1").exitCode()).isEqualTo(ExitCode.OK);
     assertThat(nexus.requests).containsExactly(
@@ -327,7 +327,7 @@ class SecretCommandsTest {
       "-----BEGIN KEY-----\nab==\n-----END KEY-----\n"})
   void rawValueRoundTripsExactly(String value, @TempDir Path directory) throws IOException {
     String json = value.replace("\n", "\\n").replace("\r", "\\r");
-    nexus.answer(WRITE, 200, WRITTEN).answer(GET, 200, "{'data':{'k':'" + json + "'}}");
+    nexus.respond(WRITE, 200, WRITTEN).respond(GET, 200, "{'data':{'k':'" + json + "'}}");
     shell.directory = directory;
     Files.writeString(directory.resolve("in"), value);
     assertThat(shell.run("secret put a k=@in --raw").exitCode()).isEqualTo(ExitCode.OK);
@@ -343,14 +343,14 @@ class SecretCommandsTest {
   @ParameterizedTest
   @CsvSource({"'', '\n'", "one, 'one\n'", "'two\nlines\n', 'two\nlines\n'", "'two\nlines', 'two\nlines\n'"})
   void printedValueEndsWithOneNewline(String value, String printed) {
-    nexus.answer(GET, 200, "{'data':{'k':'" + value.replace("\n", "\\n") + "'}}");
+    nexus.respond(GET, 200, "{'data':{'k':'" + value.replace("\n", "\\n") + "'}}");
     assertThat(shell.run("secret get a k").out()).isEqualTo(printed);
     assertThat(shell.run("secret get a").out()).isEqualTo("k: " + printed);
   }
 
   @Test
   void putReadsJsonObject() {
-    nexus.answer(WRITE, 200, WRITTEN);
+    nexus.respond(WRITE, 200, WRITTEN);
     shell.input = "\ufeff{\n  \"user\": \"\u00e4\\n\",\r\n  \"port\": 5432.0, \"tls\": true}\n".getBytes(UTF_8);
     assertThat(shell.run("secret put a - tls=no").out()).isEqualTo("OK\n");
     assertThat(nexus.requests)
@@ -365,7 +365,7 @@ class SecretCommandsTest {
 
   @Test
   void putReadsValueFromFile(@TempDir Path directory) throws IOException {
-    nexus.answer(WRITE, 200, WRITTEN);
+    nexus.respond(WRITE, 200, WRITTEN);
     Path file = Files.writeString(directory.resolve("value"), "from file\n");
     assertThat(shell.run("secret", "put", "a", "k=@" + file).exitCode()).isEqualTo(ExitCode.OK);
     assertThat(nexus.requests).containsExactly(WRITE + " {'path':'a','values':{'k':'from file'}}");
@@ -388,7 +388,7 @@ class SecretCommandsTest {
 
   @Test
   void commandLineValuesWarnOnlyOnTerminal() {
-    nexus.answer(WRITE, 200, WRITTEN);
+    nexus.respond(WRITE, 200, WRITTEN);
     assertThat(shell.run("secret put a k=canary").err()).isEmpty();
     shell.terminal = true;
     assertThat(shell.run("secret put a k=canary").err()).contains("command line").doesNotContain("canary");
@@ -404,14 +404,14 @@ class SecretCommandsTest {
     Result result = shell.run("secret put a k=canary");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(result.err()).contains("SPIKE_NO_ARGV_SECRETS=true forbids").doesNotContain("canary").hasLineCount(1);
-    nexus.answer(WRITE, 200, WRITTEN);
+    nexus.respond(WRITE, 200, WRITTEN);
     assertThat(shell.run("secret put a k=-").exitCode()).isEqualTo(ExitCode.OK);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"-f h", "-f p", "-f plain", "-f human", "--format=h", "-fh"})
   void formatAliasesAreEquivalent(String flag) {
-    nexus.answer(NAMES, 200, TWO_NAMES);
+    nexus.respond(NAMES, 200, TWO_NAMES);
     assertThat(shell.run("secret list " + flag).out()).isEqualTo("- a\n- b/c\n");
   }
 
@@ -430,13 +430,13 @@ class SecretCommandsTest {
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", "soon");
     assertThat(shell.run("secret list").err())
         .startsWith("Error: SPIKE_HTTP_CLIENT_TIMEOUT: 'soon' is not a valid duration");
-    nexus.answer(NAMES, 200, TWO_NAMES);
+    nexus.respond(NAMES, 200, TWO_NAMES);
     assertThat(shell.run("secret list --timeout 5s").exitCode()).isEqualTo(ExitCode.OK);
   }
 
   @Test
   void putWarnsAboutDroppedKeysAndSimilarPaths() {
-    nexus.answer(WRITE, 200, "{'version':3,'lostKeys':['host','user'],'neighbours':['/a','a/']}");
+    nexus.respond(WRITE, 200, "{'version':3,'lostKeys':['host','user'],'neighbours':['/a','a/']}");
     assertThat(shell.run("secret put a k=v")).isEqualTo(new Result(ExitCode.OK, "OK\n",
         """
             spike: version 3 drops these keys of the previous version: host, user (use 'spike secret patch' to keep other keys)
@@ -447,7 +447,7 @@ class SecretCommandsTest {
 
   @Test
   void patchReportsMissingKeys() {
-    nexus.answer(WRITE, 200, "{'version':3,'lostKeys':[],'missingKeys':['pasword'],'neighbours':[]}");
+    nexus.respond(WRITE, 200, "{'version':3,'lostKeys':[],'missingKeys':['pasword'],'neighbours':[]}");
     assertThat(shell.run("secret patch a --remove pasword")).isEqualTo(new Result(ExitCode.OK, "OK\n",
         "spike: keys to remove were not found: pasword\n"));
   }
@@ -462,7 +462,7 @@ class SecretCommandsTest {
       secret destroy a --all --cas 6      | /v1/secrets/destroy  | {'path':'a','versions':[0],'all':true,'cas':6}
       """)
   void casConflictReportsCurrentVersion(String command, String target, String body) {
-    nexus.answer(target, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "7");
+    nexus.respond(target, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "7");
     assertThat(shell.run(command))
         .isEqualTo(new Result(ExitCode.CONFLICT, "", "Error: Check-and-set failed: the current version is 7.\n"));
     assertThat(nexus.requests).containsExactly(target + " " + body);
@@ -470,21 +470,21 @@ class SecretCommandsTest {
 
   @Test
   void deleteReportsNewCurrentVersion() {
-    nexus.answer(DELETE, 200, "{'currentVersion':1}").answer(DESTROY, 200, "{'currentVersion':0}");
+    nexus.respond(DELETE, 200, "{'currentVersion':1}").respond(DESTROY, 200, "{'currentVersion':0}");
     assertThat(shell.run("secret delete a").err()).isEqualTo("spike: the current version is now 1\n");
     assertThat(shell.run("secret destroy a --all").err()).isEqualTo("spike: the secret now has no current version\n");
   }
 
   @Test
   void missingSecretSuggestsSimilarPath() {
-    nexus.answer(GET, 404, "{'data':null,'err':'api_not_found'}", "X-Spike-Neighbour", "%2Fa%2Fb%C3%A4");
+    nexus.respond(GET, 404, "{'data':null,'err':'api_not_found'}", "X-Spike-Neighbour", "%2Fa%2Fb%C3%A4");
     assertThat(shell.run("secret get a/bä").err()).isEqualTo("Error: Resource not found; did you mean '/a/bä'?\n");
   }
 
   @Test
   void listStopsPagingWhenStdoutCloses() {
-    nexus.answer(NAMES, 200, "{'names':[{'path':'a'}],'next':'a'}");
-    shell.unread = true;
+    nexus.respond(NAMES, 200, "{'names':[{'path':'a'}],'next':'a'}");
+    shell.stdoutClosed = true;
     assertThat(shell.run("secret list").exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     assertThat(nexus.requests).hasSize(1);
   }
@@ -495,10 +495,10 @@ class SecretCommandsTest {
         + ",'state':'live','restorable':false,'createdTime':'2026-01-02T03:04:06Z','endedTime':null,'writtenBy':'','keys':[]}")
         .collect(Collectors.joining(","));
     nexus
-        .answer(DETAILS, 200,
+        .respond(DETAILS, 200,
             "{'path':'a','currentVersion':300,'maxVersions':1000,'createdTime':'2026-01-02T03:04:05Z',"
                 + "'updatedTime':'2026-01-02T03:04:06Z','versions':[" + described + "]}")
-        .answer("/v1/store/secrets/metadata?action=get", 200, "{'versions':{'5':{'createdTime':'2026-01-02T03:04:05Z',"
+        .respond("/v1/store/secrets/metadata?action=get", 200, "{'versions':{'5':{'createdTime':'2026-01-02T03:04:05Z',"
             + "'version':5,'deletedTime':null}},'metadata':{'currentVersion':300,'oldestVersion':5,'createdTime':"
             + "'2026-01-02T03:04:05Z','updatedTime':'2026-01-02T03:04:06Z','maxVersions':1000}}");
     Result result = shell.run("secret metadata get a -v 5");
@@ -510,9 +510,9 @@ class SecretCommandsTest {
   @Test
   void listJoinsAllPages() {
     String all = "{'prefix':'','deep':true}";
-    nexus.answer(NAMES, 200, "{'names':[{'path':'a'}],'next':'a'}")
-        .answer(NAMES + " {'prefix':'','deep':true,'after':'a'}", 200, "{'names':[],'next':'b'}")
-        .answer(NAMES + " {'prefix':'','deep':true,'after':'b'}", 200, "{'names':[{'path':'c'}],'next':''}");
+    nexus.respond(NAMES, 200, "{'names':[{'path':'a'}],'next':'a'}")
+        .respond(NAMES + " {'prefix':'','deep':true,'after':'a'}", 200, "{'names':[],'next':'b'}")
+        .respond(NAMES + " {'prefix':'','deep':true,'after':'b'}", 200, "{'names':[{'path':'c'}],'next':''}");
     assertThat(shell.run("secret list").out()).isEqualTo("- a\n- c\n");
     assertThat(nexus.requests).hasSize(3).startsWith(NAMES + " " + all);
     assertThat(shell.run("secret list -f json").out()).isEqualTo("[\n  \"a\",\n  \"c\"\n]\n");
@@ -528,7 +528,7 @@ class SecretCommandsTest {
       """)
   void listAndFindSendFilters(String command, String body, String out) {
     boolean deleted = command.contains("--deleted");
-    nexus.answer(NAMES, 200,
+    nexus.respond(NAMES, 200,
         "{'names':[{'path':'b/c/','folder':true},{'path':'b/d','deleted':" + deleted + "}],'next':''}");
     String[] words = command.replace("``", "").split(" ", -1);
     assertThat(shell.run(words)).isEqualTo(new Result(ExitCode.OK, out.replace('^', '\n'), ""));
@@ -537,19 +537,19 @@ class SecretCommandsTest {
 
   @Test
   void emptyListIsDistinguishedFromDenial() {
-    nexus.answer(NAMES, 200, "{'names':[],'next':''}").answer(LIST, 200, "{'keys':[]}");
+    nexus.respond(NAMES, 200, "{'names':[],'next':''}").respond(LIST, 200, "{'keys':[]}");
     assertThat(shell.run("secret list").out()).isEqualTo("No secrets found.\n");
     assertThat(shell.run("secret list -f json").out()).isEqualTo("[]\n");
     assertThat(shell.run("secret list -f yaml").out()).isEqualTo("[]\n");
-    nexus.answer(LIST, 401, "{'keys':null,'err':'access_unauthorized'}");
+    nexus.respond(LIST, 401, "{'keys':null,'err':'access_unauthorized'}");
     assertThat(shell.run("secret list --request-id my-id")).isEqualTo(new Result(ExitCode.DENIED, "",
         "Error: Unauthorized access. For the reason, an administrator can run: spike why my-id\n"));
   }
 
   @Test
   void getReadsMultiplePaths() {
-    nexus.answer(GET + " {'path':'a'}", 200, TWO_KEYS).answer(GET + " {'path':'b'}", 200, "{'data':{'user':'x\\ny'}}")
-        .answer(GET + " {'path':'c'}", 404, "{'data':null,'err':'api_not_found'}");
+    nexus.respond(GET + " {'path':'a'}", 200, TWO_KEYS).respond(GET + " {'path':'b'}", 200, "{'data':{'user':'x\\ny'}}")
+        .respond(GET + " {'path':'c'}", 404, "{'data':null,'err':'api_not_found'}");
     assertThat(shell.run("secret get --paths b a -k user").out()).isEqualTo("x\ny\napp\n");
     assertThat(shell.run("secret get --paths b a").out())
         .isEqualTo("b:\nuser: x\ny\n\na:\npassword: <s&c>\nuser: app\n\n");

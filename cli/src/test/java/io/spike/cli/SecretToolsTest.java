@@ -37,18 +37,18 @@ class SecretToolsTest {
   @BeforeEach
   void setUp() {
     String written = "{'version':9,'lostKeys':[],'neighbours':[]}";
-    nexus.answer(READ_METADATA, 404, NOT_FOUND).answer(READ, 404, NOT_FOUND).answer(WRITE, 200, written)
-        .answer(Routes.SECRETS_WRITE, 200, written).answer(WRITE_METADATA, 200, "{'warnings':[]}")
-        .answer(DELETE, 200, "{'currentVersion':0}")
-        .answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y'}],'next':''}");
+    nexus.respond(READ_METADATA, 404, NOT_FOUND).respond(READ, 404, NOT_FOUND).respond(WRITE, 200, written)
+        .respond(Routes.SECRETS_WRITE, 200, written).respond(WRITE_METADATA, 200, "{'warnings':[]}")
+        .respond(DELETE, 200, "{'currentVersion':0}")
+        .respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y'}],'next':''}");
     secret("a/x", 3, "{'n':1.10}", "{}");
     secret("a/y", 1, "{'k':'hidden'}", "{}");
   }
 
   private static void secret(String path, long version, String data, String settings) {
     String body = "{'version':" + version + ",'data':" + data + "}";
-    nexus.answer(READ + " {'path':'" + path + "','version':" + version + "}", 200, body)
-        .answer(READ + " {'path':'" + path + "'}", 200, body).answer(READ_METADATA + " {'path':'" + path + "'}", 200,
+    nexus.respond(READ + " {'path':'" + path + "','version':" + version + "}", 200, body)
+        .respond(READ + " {'path':'" + path + "'}", 200, body).respond(READ_METADATA + " {'path':'" + path + "'}", 200,
             "{'currentVersion':" + version + ",'settings':" + settings + "}");
   }
 
@@ -58,7 +58,7 @@ class SecretToolsTest {
 
   @Test
   void moveToInvalidPathChangesNothing() {
-    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y '}],'next':''}");
+    nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/x'},{'path':'a/y '}],'next':''}");
     secret("a/y ", 1, "{'k':'v'}", "{}");
 
     Shell.Result result = shell.run("secret move -r a b");
@@ -70,7 +70,7 @@ class SecretToolsTest {
 
   @Test
   void applyDryRunRejectsInvalidPath() {
-    nexus.answer(Routes.SECRETS_TYPED_READ, 404, NOT_FOUND);
+    nexus.respond(Routes.SECRETS_TYPED_READ, 404, NOT_FOUND);
     shell.input = "{'tenants':{'t':{'clusters':{'c':{'global_secrets':{'db ':{'type':'raw','value':'v'}}}}}}}"
         .replace('\'', '"').getBytes(UTF_8);
 
@@ -86,7 +86,7 @@ class SecretToolsTest {
       "expirationDate,2999-01-01T00:00:00Z,'',Expires: 2999-01-01 00:00:00 UTC",
       "expirationDate,2020-01-01T00:00:00Z,' --as-of 2019-06-01',State:   live"})
   void metadataShowsValidityPeriod(String field, String time, String flags, String expected) {
-    nexus.answer(Routes.SECRETS_DETAILS, 200, "{'path':'a/x','currentVersion':1,'attributes':{'type':'raw','" + field
+    nexus.respond(Routes.SECRETS_DETAILS, 200, "{'path':'a/x','currentVersion':1,'attributes':{'type':'raw','" + field
         + "':'" + time + "'},'versions':[{'version':1,'state':'live','createdTime':'2019-01-01T00:00:00Z'}]}");
 
     assertThat(shell.run("secret metadata get a/x" + flags).out()).contains(expected);
@@ -111,9 +111,9 @@ class SecretToolsTest {
   void conflictingDestinationBlocksAllWritesWithoutOverwrite() {
     secret("b/y", 7, "{'k':'other'}", "{'customMetadata':{'stale':'1'}}");
 
-    Shell.Result refused = shell.run("secret copy -r a b");
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.CONFLICT);
-    assertThat(refused.err()).contains("--overwrite", "\n  b/y");
+    Shell.Result rejected = shell.run("secret copy -r a b");
+    assertThat(rejected.exitCode()).isEqualTo(ExitCode.CONFLICT);
+    assertThat(rejected.err()).contains("--overwrite", "\n  b/y");
     assertThat(shell.run("secret move -r a b --overwrite --dry-run").out())
         .isEqualTo("would move a/x -> b/x\nwould move a/y -> b/y (overwrite)\n");
     assertThat(writes()).isEmpty();
@@ -134,7 +134,7 @@ class SecretToolsTest {
 
   @Test
   void failedMoveKeepsSourceAndReportsProgress() {
-    nexus.answer(WRITE + " {'path':'b/y','data':{'k':'hidden'},'cas':0}", 401, DENIED);
+    nexus.respond(WRITE + " {'path':'b/y','data':{'k':'hidden'},'cas':0}", 401, DENIED);
 
     Shell.Result result = shell.run("secret move -r a b");
 
@@ -158,7 +158,7 @@ class SecretToolsTest {
 
   @Test
   void copyWarnsIfNewestVersionIsDeleted() {
-    nexus.answer(READ_METADATA + " {'path':'a/x'}", 200, "{'currentVersion':3,'newestVersion':4}");
+    nexus.respond(READ_METADATA + " {'path':'a/x'}", 200, "{'currentVersion':3,'newestVersion':4}");
 
     assertThat(shell.run("secret copy -r a b --dry-run").err())
         .contains("the newest version of a/x is deleted, so version 3 is used").doesNotContain("a/y");
@@ -169,7 +169,7 @@ class SecretToolsTest {
     secret("b/x", 1, "{'n':1.10}", "{}");
     nexus.onRequest(request -> {
       if (request.startsWith(READ + " {'path':'b/x'"))
-        nexus.answer(READ_METADATA + " {'path':'b/x'}", 200, "{'currentVersion':0}");
+        nexus.respond(READ_METADATA + " {'path':'b/x'}", 200, "{'currentVersion':0}");
     });
 
     assertThat(shell.run("secret move a/x b/x").exitCode()).isEqualTo(ExitCode.CONFLICT);
@@ -177,14 +177,14 @@ class SecretToolsTest {
   }
 
   private static void bind(String path, long version) {
-    nexus.answer(READ_METADATA + " {'path':'" + path + "'}", 200, "{'currentVersion':" + version
+    nexus.respond(READ_METADATA + " {'path':'" + path + "'}", 200, "{'currentVersion':" + version
         + ",'secret':{'version':" + version + ",'revision':'r','attributes':" + BOUND + "}}");
   }
 
   @Test
   void copyKeepsWorkloadBindingAtomically() {
     bind("a/x", 3);
-    nexus.answer(Routes.SECRETS_TYPED_WRITE, 200, "{}");
+    nexus.respond(Routes.SECRETS_TYPED_WRITE, 200, "{}");
 
     assertThat(shell.run("secret copy a/x b --no-metadata").err()).contains("would let other workloads read");
     assertThat(shell.run("secret copy a/x b").exitCode()).isZero();
@@ -205,11 +205,11 @@ class SecretToolsTest {
 
   @Test
   void attributeUpdateMergesAgainAfterConflict() {
-    nexus.answer(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}").onRequest(request -> {
+    nexus.respond(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}").onRequest(request -> {
       if (request.startsWith(Routes.SECRETS_TYPED_WRITE))
         bind("b", 1);
       if (request.contains("'revision':'r'"))
-        nexus.answer(Routes.SECRETS_TYPED_WRITE, 200, "{}");
+        nexus.respond(Routes.SECRETS_TYPED_WRITE, 200, "{}");
     });
 
     assertThat(shell.run("secret metadata put b --label a=b").exitCode()).isZero();
@@ -222,7 +222,7 @@ class SecretToolsTest {
     bind("b", 7);
     assertThat(shell.run("secret copy a/x b --overwrite").err()).contains("b is bound to spiffe://a/b",
         "--no-metadata");
-    nexus.answer(READ_METADATA + " {'path':'a/y'}", 200,
+    nexus.respond(READ_METADATA + " {'path':'a/y'}", 200,
         "{'currentVersion':1,'secret':{'version':1,'attributes':{'type':'workload','spiffeId':'spiffe://a/c'}}}");
     assertThat(shell.run("secret move a/y b --overwrite").err()).contains("b is bound to spiffe://a/b");
     assertThat(writes()).isEmpty();
@@ -233,12 +233,12 @@ class SecretToolsTest {
 
   @Test
   void putLosingCreateRaceStillRequiresCas() {
-    nexus.answer(Routes.SECRETS_DETAILS, 404, NOT_FOUND)
-        .answer(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}")
+    nexus.respond(Routes.SECRETS_DETAILS, 404, NOT_FOUND)
+        .respond(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}")
         .onRequest(request -> {
           if (request.startsWith(Routes.SECRETS_TYPED_WRITE)) {
             bind("b", 1);
-            nexus.answer(Routes.SECRETS_DETAILS, 200, "{'currentVersion':1,'casRequired':true,'versions':[]}");
+            nexus.respond(Routes.SECRETS_DETAILS, 200, "{'currentVersion':1,'casRequired':true,'versions':[]}");
           }
         });
 
@@ -248,19 +248,19 @@ class SecretToolsTest {
 
   @Test
   void exportUsesGivenAsOfForAllReads() {
-    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}", "X-Spike-Position", "1.99");
+    nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}", "X-Spike-Position", "1.99");
 
     for (String moment : List.of("1.5",
         Instant.now().minusMillis(4900).with(ChronoField.MICRO_OF_SECOND, 1).plusNanos(1).toString())) {
-      nexus.modes.clear();
+      nexus.readModes.clear();
       assertThat(shell.run("export --tenant acme --as-of " + moment).exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-      assertThat(nexus.modes).isNotEmpty().allMatch(mode -> mode.startsWith(moment + " "));
+      assertThat(nexus.readModes).isNotEmpty().allMatch(mode -> mode.startsWith(moment + " "));
     }
   }
 
   @Test
   void pruneOfEmptyClusterPrintsNotice() {
-    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}");
+    nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}");
     shell.input = "{'tenants':{'acme':{'clusters':{'prod':{}}}}}".replace('\'', '"').getBytes(UTF_8);
 
     assertThat(shell.run("apply --prune -f -").err()).contains("nothing to prune in tenants/acme/clusters/prod/",
@@ -270,10 +270,10 @@ class SecretToolsTest {
   @Test
   void pruneWithNamespaceExportListsOnlyThatNamespace() {
     String folder = "tenants/acme/clusters/prod/namespaces/web/";
-    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}")
-        .answer(Routes.SECRETS_TYPED_READ, 200, "{'secret':{'version':1,'attributes':{},"
+    nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}")
+        .respond(Routes.SECRETS_TYPED_READ, 200, "{'secret':{'version':1,'attributes':{},"
             + "'creationTimestamp':'2026-01-01T00:00:00Z','lastUpdated':'2026-01-01T00:00:00Z'},'data':{'k':'v'}}")
-        .answer(READ_METADATA, 200, "{'currentVersion':1,'newestVersion':1}");
+        .respond(READ_METADATA, 200, "{'currentVersion':1,'newestVersion':1}");
     Shell.Result export = shell.run("export --tenant acme --cluster prod --namespace web --as-of 1.5");
     assertThat(export.out()).as(export.err()).contains("\"partial\": true");
     assertThat(shell.run("export --tenant acme --cluster prod --as-of 1.5").out()).contains("web")
@@ -289,7 +289,7 @@ class SecretToolsTest {
   @Test
   void pruneOfUnlistedNamespaceWarnsAndPrompts(@TempDir Path directory) throws IOException {
     String folder = "tenants/acme/clusters/prod/namespaces/pay/";
-    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}");
+    nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}");
     secret(folder + "secrets/db", 1, "{}", "{}");
     Path file = Files.writeString(directory.resolve("web.json"),
         "{'tenants':{'acme':{'clusters':{'prod':{'namespaces':{'web':{}}}}}}}".replace('\'', '"'));
@@ -306,7 +306,7 @@ class SecretToolsTest {
 
   @Test
   void putWithAttributesWarnsIfExpired() {
-    nexus.answer(Routes.SECRETS_DETAILS, 404, NOT_FOUND).answer(Routes.SECRETS_TYPED_WRITE, 200,
+    nexus.respond(Routes.SECRETS_DETAILS, 404, NOT_FOUND).respond(Routes.SECRETS_TYPED_WRITE, 200,
         "{'secret':{'version':2,'attributes':{'expirationDate':'2001-01-01T00:00:00Z'}}}");
 
     assertThat(shell.run("secret put b k=v --label a=b").err()).contains("outside its validity period");
@@ -314,7 +314,7 @@ class SecretToolsTest {
 
   @Test
   void moveReportsConcurrentSourceChange() {
-    nexus.answer(DELETE, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "4");
+    nexus.respond(DELETE, 409, "{'err':'entity_exists'}", "X-Spike-Current-Version", "4");
 
     Shell.Result result = shell.run("secret move a/x b");
 
@@ -325,7 +325,7 @@ class SecretToolsTest {
 
   @Test
   void moveToParentRejectsOverlapWithSource() {
-    nexus.answer(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/b/b/x'}],'next':''}");
+    nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/b/b/x'}],'next':''}");
 
     assertThat(shell.run("secret move -r a/b a").err()).contains("a/b/b/x would become a/b/x");
     assertThat(writes()).isEmpty();
@@ -339,7 +339,7 @@ class SecretToolsTest {
     assertThat(shell.run("secret delete -r a").out()).contains("2 secrets under a/?", "canceled");
     assertThat(writes()).isEmpty();
 
-    nexus.answer(DELETE + " {'path':'a/y','versions':[],'all':true}", 401, DENIED);
+    nexus.respond(DELETE + " {'path':'a/y','versions':[],'all':true}", 401, DENIED);
     Shell.Result result = shell.run("secret delete -r a --yes");
     assertThat(result.out()).isEqualTo("deleted a/x\n");
     assertThat(result.err()).contains("a/y was not deleted", "after 1 of 2 secrets");
@@ -347,10 +347,10 @@ class SecretToolsTest {
 
   @Test
   void recursiveDeleteIncludesLiveVersionsBehindExpiredOne() {
-    nexus.answer(Routes.SECRETS_NAMES, 200,
+    nexus.respond(Routes.SECRETS_NAMES, 200,
         "{'names':[{'path':'a/expired','deleted':true},{'path':'a/gone','deleted':true}],'next':''}")
-        .answer(Routes.SECRETS_DETAILS, 200, "{'versions':[{'version':1,'state':'live'}]}")
-        .answer(Routes.SECRETS_DETAILS + " {'path':'a/gone'}", 200, "{'versions':[{'version':1,'state':'deleted'}]}");
+        .respond(Routes.SECRETS_DETAILS, 200, "{'versions':[{'version':1,'state':'live'}]}")
+        .respond(Routes.SECRETS_DETAILS + " {'path':'a/gone'}", 200, "{'versions':[{'version':1,'state':'deleted'}]}");
 
     assertThat(shell.run("secret delete -r a --yes").out()).isEqualTo("deleted a/expired\n");
   }
@@ -365,14 +365,14 @@ class SecretToolsTest {
     assertThat(masked.out()).isEqualTo("--- b (version 1)\n+++ c (version 2)\n~ deep\n- gone\n+ new\n~ port\n");
     assertThat(shell.run("secret diff b c -f json").out()).contains("\"removed\"").doesNotContain("s1", "s2", "s3");
     assertThat(shell.run("secret diff b c --show-values").out()).endsWith("+ new: null\n- port: \"5\"\n+ port: 5\n");
-    nexus.modes.clear();
+    nexus.readModes.clear();
     assertThat(shell.run("secret diff b --as-of 1.7")).isEqualTo(new Shell.Result(0, "", ""));
-    assertThat(nexus.modes).extracting(mode -> mode.split(" ", -1)[0]).containsExactly("null", "1.7");
+    assertThat(nexus.readModes).extracting(mode -> mode.split(" ", -1)[0]).containsExactly("null", "1.7");
   }
 
   @Test
   void rollbackUsesCasOnCurrentVersion() {
-    nexus.answer(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{'n':[true]}}");
+    nexus.respond(READ + " {'path':'a/x','version':1}", 200, "{'version':1,'data':{'n':[true]}}");
 
     assertThat(shell.run("secret rollback a/x -v 2").err())
         .contains("Version 2 of a/x does not exist or is not readable");

@@ -32,7 +32,7 @@ final class Shell {
   private static final SpiffeId PILOT = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
 
   /** Where nobody listens, and nobody else can as long as this JVM lives. */
-  static final URI NOBODY = nobody();
+  static final URI UNREACHABLE = unreachableAddress();
 
   /** What came out. */
   record Result(int exitCode, String out, String err) {}
@@ -42,7 +42,7 @@ final class Shell {
   byte[] input = new byte[0];
   boolean terminal;
   /** Whether nobody reads standard output any more. */
-  boolean unread;
+  boolean stdoutClosed;
   Path directory = Path.of("/");
   private final Connector connector;
 
@@ -56,14 +56,14 @@ final class Shell {
       }
 
       @Override
-      public SpikeClient connectForLong(Console console, GlobalOptions options) throws CommandException {
+      public SpikeClient connectLongRunning(Console console, GlobalOptions options) throws CommandException {
         connections.incrementAndGet();
-        return connector.connectForLong(console, options);
+        return connector.connectLongRunning(console, options);
       }
     };
   }
 
-  private static URI nobody() {
+  private static URI unreachableAddress() {
     try {
       return URI.create("https://127.0.0.1:" + new HeldPorts().next());
     } catch (IOException e) {
@@ -85,7 +85,7 @@ final class Shell {
   }
 
   /** As {@link #connectedTo(URI)}, but what names addresses gets those. */
-  static Shell between(URI address) {
+  static Shell withDefaultAddress(URI address) {
     return new Shell((_, options) -> {
       try (SvidSource source = FakeNexus.AUTHORITY.svidSource(PILOT)) {
         return SpikeClient.open(ClientSettings.of(
@@ -110,8 +110,8 @@ final class Shell {
 
   /** A console with this shell's environment, and no input or output. */
   Console console() {
-    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
-    return new Console(new ByteArrayInputStream(new byte[0]), nowhere, nowhere, environment, directory, false,
+    PrintStream discard = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+    return new Console(new ByteArrayInputStream(new byte[0]), discard, discard, environment, directory, false,
         connector);
   }
 
@@ -124,7 +124,7 @@ final class Shell {
   Result run(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    PrintStream outStream = new PrintStream(unread ? closed() : out, false, UTF_8);
+    PrintStream outStream = new PrintStream(stdoutClosed ? closed() : out, false, UTF_8);
     Console console = new Console(new ByteArrayInputStream(input), outStream, new PrintStream(err, true, UTF_8),
         environment, directory, terminal, connector);
     int exitCode = Spike.run(arguments, console);

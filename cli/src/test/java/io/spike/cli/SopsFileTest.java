@@ -41,7 +41,7 @@ class SopsFileTest {
   void encryptedFileIsRejectedBeforeConnecting(String command) {
     for (String file : List.of(DOTENV, JSON, YAML, JSON.replaceAll("\\s", ""))) {
       for (byte[] saved : List.of(file.getBytes(UTF_8), ("\ufeff" + file.replace("\n", "\r\n")).getBytes(UTF_16LE))) {
-        Shell shell = Shell.connectedTo(Shell.NOBODY);
+        Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
         shell.input = saved;
         Shell.Result result = shell.run(command);
         assertThat(result.err()).contains("is still encrypted", "sops decrypt");
@@ -53,7 +53,7 @@ class SopsFileTest {
 
   @Test
   void encryptedFileCanBeStoredAsValue(@TempDir Path directory) throws IOException {
-    nexus.answer(Routes.SECRETS_WRITE, 200, "{'version':1,'lostKeys':[],'neighbours':[]}");
+    nexus.respond(Routes.SECRETS_WRITE, 200, "{'version':1,'lostKeys':[],'neighbours':[]}");
     Shell shell = nexus.shell();
     shell.directory = directory;
     Files.writeString(directory.resolve("f.enc.json"), JSON);

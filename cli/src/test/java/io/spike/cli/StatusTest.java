@@ -22,8 +22,8 @@ class StatusTest {
   @RegisterExtension
   static final FakeNexus nexus = new FakeNexus();
 
-  private static Result status(String flags, String answer) {
-    nexus.answer(ROUTE, 200, answer);
+  private static Result status(String flags, String response) {
+    nexus.respond(ROUTE, 200, response);
     return nexus.shell().run("status" + flags);
   }
 
@@ -65,8 +65,8 @@ class StatusTest {
   @ValueSource(strings = {"{'clusterId':'','initialized':false,'nodes':[],'keepers':[],'position':null,'leader':null}",
       "{'clusterId':'00','initialized':true,'nodes':[{'name':'n','seal':'unsealed'}],'leader':null}",
       "{'clusterId':'00','initialized':true,'nodes':[{'name':'n','seal':'sealed'}],'leader':'n'}"})
-  void unreadyClusterIsShownAndExitsNotReady(String answer) {
-    Result result = status("", answer);
+  void unreadyClusterIsShownAndExitsNotReady(String response) {
+    Result result = status("", response);
     assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_READY);
     assertThat(result.out()).startsWith("Cluster ");
     assertThat(result.err()).isEmpty();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is said of tenants without asking a cluster: how to keep them apart, and what SPIRE has to know. */
 class TenantAdviceTest {
 
-  private final Shell shell = Shell.connectedTo(Shell.NOBODY);
+  private final Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
 
   @BeforeEach
   void exampleOrg() {
@@ -73,8 +73,8 @@ class TenantAdviceTest {
       "--isolation yes --external no, 'Use one deployment with a scoped pilot per tenant'",
       "--isolation no --operator yes, 'Use one deployment and isolate tenants with policies'",
       "--isolation no --operator no, 'Use one deployment with a scoped pilot per tenant'"})
-  void adviceFollowsDecisionTree(String answers, String advice) {
-    assertThat(shell.run("tenant advise " + answers).out()).startsWith(advice);
+  void adviceFollowsDecisionTree(String flags, String advice) {
+    assertThat(shell.run("tenant advise " + flags).out()).startsWith(advice);
   }
 
   @Test

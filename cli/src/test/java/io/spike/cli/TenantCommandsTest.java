@@ -43,7 +43,7 @@ class TenantCommandsTest {
 
   @Test
   void tenantIsShownInEveryFormat() {
-    nexus.answer("/v1/tenants?action=get", 200, ACME).answer("/v1/tenants?action=list", 200, ACME);
+    nexus.respond("/v1/tenants?action=get", 200, ACME).respond("/v1/tenants?action=list", 200, ACME);
     assertDone(shell.run("tenant show acme"), """
         Name:    acme
         State:   active
@@ -93,8 +93,8 @@ class TenantCommandsTest {
   void scopeLimitsAreUpdatedAndShownWithUsage() {
     String parts = "{'parts':[{'part':'team-a','limits':{'secrets':10,'value-bytes':99},"
         + "'use':{'secrets':4,'versions':5,'bytes':640}}]}";
-    nexus.answer("/v1/tenants/parts?action=update", 200, parts).answer("/v1/tenants/parts?action=list", 200, parts)
-        .answer("/v1/tenants?action=get", 200, ACME);
+    nexus.respond("/v1/tenants/parts?action=update", 200, parts).respond("/v1/tenants/parts?action=list", 200, parts)
+        .respond("/v1/tenants?action=get", 200, ACME);
     String table = """
         SCOPE   RESOURCE     USED  LIMIT
         team-a  secrets      4     10
@@ -124,7 +124,7 @@ class TenantCommandsTest {
   @ParameterizedTest
   @ValueSource(strings = {"enterprise", "kubernetes-as-a-service", "software-as-a-service"})
   void builtInTemplateSetsClassLimitsAndPolicies(String template) {
-    nexus.answer("/v1/tenants", 200, ACME);
+    nexus.respond("/v1/tenants", 200, ACME);
     assertThat(shell.run("tenant create acme --template " + template + " --limit secrets=7 --label a=b").err())
         .isEmpty();
     assertThat(nexus.requests).singleElement().asString().contains("'name':'acme','class':'" + template + "'",
@@ -133,7 +133,7 @@ class TenantCommandsTest {
 
   @Test
   void customTemplateFileIsReadAndValidated() throws IOException {
-    nexus.answer("/v1/tenants", 200, ACME);
+    nexus.respond("/v1/tenants", 200, ACME);
     Files.writeString(directory.resolve("own.yaml"), "class: '{tenant}-like'\nlimits: {bytes: 5}\n");
     assertThat(shell.run("tenant create acme --template own.yaml").exitCode()).isEqualTo(ExitCode.OK);
     assertThat(nexus.requests).singleElement().asString().contains("'class':'acme-like'", "{'bytes':5}");
@@ -160,7 +160,7 @@ class TenantCommandsTest {
 
   @Test
   void eraseRequiresNameConfirmation() {
-    nexus.answer("/v1/tenants?action=erase", 200, ACME.replace("'active'", "'erased'"));
+    nexus.respond("/v1/tenants?action=erase", 200, ACME.replace("'active'", "'erased'"));
     shell.input = "acme-2\n".getBytes(UTF_8);
     assertThat(shell.run("tenant erase acme").exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(nexus.requests).isEmpty();
@@ -172,17 +172,17 @@ class TenantCommandsTest {
 
   @Test
   void tenancyCheckSkipsErasedTenants() {
-    nexus.answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
-        .answer("/v1/acl/explain", 200, DENIED).answer("/v1/secrets/names", 200, "{'names':[],'next':''}")
-        .answer("/v1/tenants?action=list", 200, ACME)
-        .answer(Routes.ISSUERS + "?action=list", 200, "{'issuers':[],'warnings':[]}");
+    nexus.respond("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
+        .respond("/v1/acl/explain", 200, DENIED).respond("/v1/secrets/names", 200, "{'names':[],'next':''}")
+        .respond("/v1/tenants?action=list", 200, ACME)
+        .respond(Routes.ISSUERS + "?action=list", 200, "{'issuers':[],'warnings':[]}");
     Result active = shell.run("tenancy check");
     assertThat(active.exitCode()).isEqualTo(ExitCode.CHANGES);
     assertThat(active.out()).containsPattern("tenant-without-storage-limit +fairness +1 +fail +acme");
-    nexus.answer("/v1/secrets/names", 429, "{'err':'tenant_rate_reached'}");
+    nexus.respond("/v1/secrets/names", 429, "{'err':'tenant_rate_reached'}");
     assertThat(shell.run("tenancy check").out()).as("a tenant that has as many requests as it may")
         .isEqualTo(active.out());
-    nexus.answer("/v1/tenants?action=list", 200, ACME.replace("'active'", "'erased'"));
+    nexus.respond("/v1/tenants?action=list", 200, ACME.replace("'active'", "'erased'"));
     Result erased = shell.run("tenancy check --level 3");
     assertThat(erased.exitCode()).as(erased.out()).isEqualTo(ExitCode.OK);
     assertThat(erased.out()).doesNotContain("acme");
@@ -192,28 +192,28 @@ class TenantCommandsTest {
   void tenancyCheckFailsOnlyForOpenIssuers() {
     String list = Routes.ISSUERS + "?action=list";
     String warning = "{'issuers':[],'warnings':[{'issuer':'sso','rule':'%s','text':'x'}]}";
-    nexus.answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
-        .answer("/v1/acl/explain", 200, DENIED).answer("/v1/secrets/names", 200, "{'names':[],'next':''}")
-        .answer("/v1/tenants?action=list", 200, ACME.replace("'active'", "'erased'"))
-        .answer(list, 200, warning.formatted("unverified-email"));
+    nexus.respond("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
+        .respond("/v1/acl/explain", 200, DENIED).respond("/v1/secrets/names", 200, "{'names':[],'next':''}")
+        .respond("/v1/tenants?action=list", 200, ACME.replace("'active'", "'erased'"))
+        .respond(list, 200, warning.formatted("unverified-email"));
     Result warned = shell.run("tenancy check");
     assertThat(warned.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(warned.out()).containsPattern("issuer-unverified-email +login +1 +warn +sso");
 
-    nexus.answer(list, 200, warning.formatted("open-to-strangers"));
+    nexus.respond(list, 200, warning.formatted("open-to-strangers"));
     assertThat(shell.run("tenancy check").exitCode()).isEqualTo(ExitCode.CHANGES);
 
-    nexus.answer("/v1/tenants?action=list", 200, ACME);
+    nexus.respond("/v1/tenants?action=list", 200, ACME);
     assertThat(shell.run("tenancy check").out()).containsPattern("issuer-open-to-strangers .* fail +sso, sso of acme");
 
-    nexus.answer(list, 200, "{'issuers':[{'name':'sso','issuer':'i','audiences':[]}]}")
-        .answer(list + " {'tenant':'acme'}", 423, "{'err':'tenant_sealed'}");
+    nexus.respond(list, 200, "{'issuers':[{'name':'sso','issuer':'i','audiences':[]}]}")
+        .respond(list + " {'tenant':'acme'}", 423, "{'err':'tenant_sealed'}");
     assertThat(shell.run("tenancy check").out()).containsPattern("issuer-not-checked .* warn +system issuers, acme");
   }
 
   @Test
   void zeroDurationEndsBreakGlassGrant() {
-    nexus.answer("/v1/tenants/grants", 200, "{'grants':[{'position':'1.9'}]}");
+    nexus.respond("/v1/tenants/grants", 200, "{'grants':[{'position':'1.9'}]}");
 
     assertDone(shell.run("tenant break-glass acme --reason done --for 0s"),
         "Tenant acme is closed to superusers again.\n");
@@ -223,21 +223,21 @@ class TenantCommandsTest {
   @Test
   void tenancyCheckReportsEachViolation() {
     String closed = ACME.replace("acme", "closed").replace("'closedToOperator':false", "'closedToOperator':true");
-    nexus.answer("/v1/tenants?action=list", 200, ACME.replace("]}", "," + closed.substring(closed.indexOf('[') + 1)))
-        .answer("/v1/tenants/grants?action=list", 200, "{'grants':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
+    nexus.respond("/v1/tenants?action=list", 200, ACME.replace("]}", "," + closed.substring(closed.indexOf('[') + 1)))
+        .respond("/v1/tenants/grants?action=list", 200, "{'grants':[{'position':'1.9','time':'2026-01-02T03:04:05Z',"
             + "'until':'2999-01-02T03:04:05Z','actor':'spiffe://spike.ist/a','reason':'x'}]}")
-        .answer("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
-        .answer("/v1/acl/lint {'policies':[]}", 200,
+        .respond("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
+        .respond("/v1/acl/lint {'policies':[]}", 200,
             "{'findings':[{'policy':'wide','rule':'crosses-tenants','text':'x'}],'unchecked':0}")
-        .answer("/v1/acl/lint {'tenant':'acme','policies':[]}", 200,
+        .respond("/v1/acl/lint {'tenant':'acme','policies':[]}", 200,
             "{'findings':[{'policy':'own','rule':'unanchored','text':'x'}],'unchecked':0}")
-        .answer("/v1/acl/lint {'tenant':'closed','policies':[]}", 200,
+        .respond("/v1/acl/lint {'tenant':'closed','policies':[]}", 200,
             "{'findings':[{'policy':'planted','rule':'operator-written','text':'x'}],'unchecked':0}")
-        .answer("/v1/secrets/names", 200, "{'names':[],'next':''}")
-        .answer("/v1/secrets/names {'prefix':'tenants/acme/','deep':true}", 200,
+        .respond("/v1/secrets/names", 200, "{'names':[],'next':''}")
+        .respond("/v1/secrets/names {'prefix':'tenants/acme/','deep':true}", 200,
             "{'names':[{'path':'tenants/acme/api/a'},{'path':'tenants/acme/db/creds'}],'next':''}")
-        .answer("/v1/acl/explain", 200, DENIED)
-        .answer("/v1/acl/explain {'spiffeid':'spiffe://spike.ist/tenancy-check','path':'tenants/acme/db/creds',"
+        .respond("/v1/acl/explain", 200, DENIED)
+        .respond("/v1/acl/explain {'spiffeid':'spiffe://spike.ist/tenancy-check','path':'tenants/acme/db/creds',"
             + "'action':'read'}", 200, DENIED.replace("false", "true"));
     Result broken = shell.run("tenancy check --level 3");
     assertThat(broken.exitCode()).as(broken.err()).isEqualTo(ExitCode.CHANGES);
@@ -254,7 +254,7 @@ class TenantCommandsTest {
 
   @Test
   void holdKeyPrintsShardsOnlyToStdout() {
-    nexus.answer("/v1/tenants/key", 200, ACME);
+    nexus.respond("/v1/tenants/key", 200, ACME);
     Result held = shell.run("tenant hold-key acme --shards 3 --threshold 2");
     assertThat(held.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(held.out()).matches("spike:1:[0-9a-f]{64}\nspike:2:[0-9a-f]{64}\nspike:3:[0-9a-f]{64}\n");
@@ -266,13 +266,13 @@ class TenantCommandsTest {
 
   @Test
   void holdKeyWithUnknownOutcomeAdvisesKeepingBothSets() {
-    nexus.answer("/v1/tenants/key", 504, "{}");
+    nexus.respond("/v1/tenants/key", 504, "{}");
     Result unknown = shell.run("tenant hold-key acme --shards 3 --threshold 2 --timeout 200ms");
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     assertThat(unknown.out()).hasLineCount(3);
     assertThat(unknown.err()).contains("Keep both, and run 'spike tenant hold-key' again until it succeeds")
         .doesNotContain("--request-id");
-    nexus.answer("/v1/tenants/key", 401, "{'err':'access_unauthorized'}");
+    nexus.respond("/v1/tenants/key", 401, "{'err':'access_unauthorized'}");
     assertThat(shell.run("tenant hold-key acme").err()).contains("these shards are not valid")
         .doesNotContain("Keep both");
     assertThat(shell.run("tenant hold-key acme --request-id a"))
@@ -284,7 +284,7 @@ class TenantCommandsTest {
   void unsealOfTenantHeldKeyReadsShard() {
     String sealed = ACME.replace("'active'", "'sealed'").replace("'closedToOperator':false",
         "'closedToOperator':false,'shards':5,'threshold':3");
-    nexus.answer("/v1/tenants?action=get", 200, sealed).answer("/v1/tenants/key?action=shard", 200,
+    nexus.respond("/v1/tenants?action=get", 200, sealed).respond("/v1/tenants/key?action=shard", 200,
         "{'collected':1,'remaining':2,'restored':false}");
     shell.input = ("spike:2:" + "0a".repeat(32) + "\n").getBytes(UTF_8);
     assertDone(shell.run("tenant unseal acme"), "Tenant acme is sealed. Shards still needed: 2.\n");
@@ -298,14 +298,14 @@ class TenantCommandsTest {
 
   @Test
   void suspensionAndQuotaHaveDistinctExitCodes() {
-    nexus.answer("/v1/tenants?action=suspend", 200, ACME.replace("active", "suspended"));
+    nexus.respond("/v1/tenants?action=suspend", 200, ACME.replace("active", "suspended"));
     assertDone(shell.run("tenant suspend acme"), "Tenant acme is suspended.\n");
-    nexus.answer("/v1/store/secrets?action=get", 423, "{'err':'tenant_suspended'}", "X-Spike-Message",
+    nexus.respond("/v1/store/secrets?action=get", 423, "{'err':'tenant_suspended'}", "X-Spike-Message",
         "the tenant is suspended");
     Result suspended = shell.run("secret get tenants/acme/a");
     assertThat(suspended.exitCode()).isEqualTo(ExitCode.NOT_READY);
     assertThat(suspended.err()).startsWith("Error: The tenant is unavailable").contains("the tenant is suspended");
-    nexus.answer("/v1/secrets/write", 507, "{'err':'tenant_limit_reached'}", "X-Spike-Message",
+    nexus.respond("/v1/secrets/write", 507, "{'err':'tenant_limit_reached'}", "X-Spike-Message",
         "the tenant has reached its limit on secrets: the limit is 1 and current usage is 1");
     Result full = shell.run("secret put tenants/acme/a b=c");
     assertThat(full.exitCode()).isEqualTo(ExitCode.QUOTA);

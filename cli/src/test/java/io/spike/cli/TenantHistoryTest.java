@@ -6,7 +6,7 @@ import io.spike.api.AuditBundle.OpenedPart;
 import io.spike.api.AuditHistory;
 import io.spike.api.AuditSpan;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.cli.audit.Bundles;
+import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
@@ -27,13 +27,13 @@ class TenantHistoryTest {
 
   @TempDir
   private static Path directory;
-  private static Bundles log;
+  private static TestAuditLog log;
   private final Path file = directory.resolve("history");
 
   @BeforeAll
   static void fill() throws IOException {
-    log = Bundles.in(directory.resolve("log"));
-    log.policies();
+    log = TestAuditLog.create(directory.resolve("log"));
+    log.addPolicyHistory();
   }
 
   @AfterAll
@@ -62,12 +62,12 @@ class TenantHistoryTest {
     return process.waitFor() + " " + Files.readString(out);
   }
 
-  private void refused(List<AuditHistory> pages, String because) throws Exception {
+  private void assertRejected(List<AuditHistory> pages, String reason) throws Exception {
     write(pages);
     Shell.Result result = verify();
     assertThat(result.exitCode()).isEqualTo(ExitCode.VERIFICATION_FAILED);
     assertThat(result.out()).isEmpty();
-    assertThat(result.err()).contains(because);
+    assertThat(result.err()).contains(reason);
     assertThat(python()).startsWith("8 not proven");
   }
 
@@ -105,10 +105,10 @@ class TenantHistoryTest {
     List<AuditHistory> pages = log.history(MAX);
     for (int page = 0; page < pages.size(); page++) {
       AuditHistory whole = pages.get(page);
-      refused(replaced(pages, page, List.of()),
+      assertRejected(replaced(pages, page, List.of()),
           page == pages.size() - 1 ? "ends before its checkpoint" : "a page of the history is missing");
       for (int entry = 0; entry < whole.entries().size(); entry++) {
-        refused(replaced(pages, page, List.of(with(whole, replaced(whole.entries(), entry, List.of())))),
+        assertRejected(replaced(pages, page, List.of(with(whole, replaced(whole.entries(), entry, List.of())))),
             "do not match the tenant's signed history: one is missing");
       }
     }
@@ -117,7 +117,7 @@ class TenantHistoryTest {
   @Test
   void overflowingTenantNumberIsRejected() throws Exception {
     for (long more : List.of(1L << 32, -1L << 32)) {
-      refused(log.history(MAX).stream()
+      assertRejected(log.history(MAX).stream()
           .map(page -> new AuditHistory(page.format(), page.logKey(), page.checkpoint(), page.tenant() + more,
               page.first(), page.last(), page.beside(), page.entries(), page.signature()))
           .toList(), "has an invalid tenant number");
@@ -146,7 +146,7 @@ class TenantHistoryTest {
     for (List<OpenedPart> parts : List.of(List.of(policy.parts().getFirst(), older),
         List.of(policy.parts().getFirst()))) {
       AuditSpan.Entry changed = new AuditSpan.Entry(policy.entry(), parts, policy.seed(), policy.answers());
-      refused(List.of(with(whole, replaced(whole.entries(), at, List.of(changed)))),
+      assertRejected(List.of(with(whole, replaced(whole.entries(), at, List.of(changed)))),
           parts.size() == 2
               ? "the text does not match the entry's commitment"
               : "the file has no evidence that the log removed them");

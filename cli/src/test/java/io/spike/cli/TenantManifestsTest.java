@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TenantManifestsTest {
 
-  private final Shell shell = Shell.connectedTo(Shell.NOBODY);
+  private final Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
 
   @Test
   void objectsDependOnNamespacesAndProfile() throws CommandException {

@@ -26,7 +26,7 @@ class TenantMoveCommandsTest {
       tenants/acme/a  version 3  version 1  a new version with the values of version 1
       tenants/acme/b  version 1  none       deleted
       """;
-  private static final String TAKEN = "{'tenant':'acme','logKey':'spike/ab/1+cd+ef','position':'1.42','time':"
+  private static final String IMPORTED = "{'tenant':'acme','logKey':'spike/ab/1+cd+ef','position':'1.42','time':"
       + "'2026-01-02T03:04:05.6Z','file':'00','number':0,'last':true,'versions':4,'versionsThere':1,'policies':2,"
       + "'policiesThere':0,'notCarried':[]}";
 
@@ -44,7 +44,7 @@ class TenantMoveCommandsTest {
 
   @Test
   void restoreShowsChangesAndPrompts() {
-    nexus.answer(RESTORE, 200, DIFFERENT);
+    nexus.respond(RESTORE, 200, DIFFERENT);
     assertThat(shell.run("tenant restore acme --as-of 1.42 --dry-run"))
         .isEqualTo(new Result(ExitCode.CHANGES, TABLE, ""));
     shell.input = "n\n".getBytes(UTF_8);
@@ -60,12 +60,12 @@ class TenantMoveCommandsTest {
 
   @Test
   void restoreReportsUnrecoverableAndUnchangedSecrets() {
-    nexus.answer(RESTORE, 200, "{'to':'1.42','seen':'1.50','changes':[{'path':'tenants/acme/a','now':0,'then':1,"
+    nexus.respond(RESTORE, 200, "{'to':'1.42','seen':'1.50','changes':[{'path':'tenants/acme/a','now':0,'then':1,"
         + "'becomes':'lost','why':'its values were destroyed'}]}");
     Result lost = shell.run("tenant restore acme --as-of 1.42 --yes");
     assertThat(lost.exitCode()).isEqualTo(ExitCode.CONFLICT);
     assertThat(lost.out()).endsWith("unchanged: its values were destroyed\n");
-    nexus.answer(RESTORE, 200, "{'to':'1.42','seen':'1.50','changes':[]}");
+    nexus.respond(RESTORE, 200, "{'to':'1.42','seen':'1.50','changes':[]}");
     assertThat(shell.run("tenant restore acme --as-of 1.42"))
         .isEqualTo(new Result(ExitCode.OK, "Nothing to roll back: all secrets match their state at 1.42.\n", ""));
     assertThat(shell.run("tenant restore acme").err())
@@ -76,25 +76,25 @@ class TenantMoveCommandsTest {
   void restoreResolvesFolderWithoutTrailingSlash() {
     String same = "{'to':'1.42','seen':'1.50','changes':[]}";
     String folder = RESTORE + " {'path':'tenants/acme/team-a/','to':'1.42','dryRun':true}";
-    nexus.answer(RESTORE, 200, same).answer("/v1/secrets/names", 200, "{'names':[],'next':''}").answer(folder, 200,
+    nexus.respond(RESTORE, 200, same).respond("/v1/secrets/names", 200, "{'names':[],'next':''}").respond(folder, 200,
         DIFFERENT);
     assertThat(shell.run("tenant restore tenants/acme/team-a --as-of 1.42 --yes").out())
         .startsWith(TABLE);
     assertThat(nexus.requests.getLast()).contains("'path':'tenants/acme/team-a/'").doesNotContain("dryRun");
-    nexus.answer(folder, 200, same);
+    nexus.respond(folder, 200, same);
     assertThat(shell.run("tenant restore tenants/acme/team-a --as-of 1.42"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: No secrets found in tenants/acme/team-a/.\n"));
   }
 
   @Test
   void importWritesHistoryToSeparateFile() throws IOException {
-    nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n")
-        .answer("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
-        .answer("/v1/tenants/import", 200, TAKEN.replace("'notCarried'", "'history':'e30=','notCarried'"));
+    nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
+        .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
+        .respond("/v1/tenants/import", 200, IMPORTED.replace("'notCarried'", "'history':'e30=','notCarried'"));
     shell.run("tenant export acme --for key-of-b -o acme.tenant");
     assertThat(shell.run("tenant import acme.tenant --dry-run --history log").exitCode()).isEqualTo(ExitCode.OK);
     assertThat(directory.resolve("log")).hasContent("{}\n");
-    nexus.answer("/v1/tenants/import", 200, TAKEN);
+    nexus.respond("/v1/tenants/import", 200, IMPORTED);
     Result without = shell.run("tenant import acme.tenant --history other");
     assertThat(without.exitCode()).isEqualTo(ExitCode.CONFLICT);
     assertThat(without.out()).contains("versions  4 ", "history       the export file contains no history")
@@ -104,27 +104,27 @@ class TenantMoveCommandsTest {
 
   @Test
   void importSendsNothingIfHistoryIsUnwritable() {
-    nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n")
-        .answer("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}");
+    nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
+        .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}");
     shell.run("tenant export acme --for key-of-b -o acme.tenant");
     nexus.requests.clear();
-    Result refused = shell.run("tenant import acme.tenant --history missing/log");
-    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(refused.err()).startsWith("Error: the file 'missing/log' cannot be written: ");
+    Result rejected = shell.run("tenant import acme.tenant --history missing/log");
+    assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(rejected.err()).startsWith("Error: the file 'missing/log' cannot be written: ");
     assertThat(nexus.requests).isEmpty();
   }
 
   @Test
   void exportedFileIsImportedInChunks() throws IOException {
-    nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n")
-        .answer("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
-        .answer("/v1/tenants/import", 200, TAKEN);
+    nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
+        .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
+        .respond("/v1/tenants/import", 200, IMPORTED);
     assertThat(shell.run("tenant import-key").out()).isEqualTo("key-of-b\n");
     Files.writeString(directory.resolve("b.key"), "key-of-b\n");
     assertThat(shell.run("tenant export acme --for @b.key -o acme.tenant"))
         .isEqualTo(new Result(ExitCode.OK, "Exported tenant acme to acme.tenant: 3 secrets with 5 versions.\n", ""));
-    Result taken = shell.run("tenant import acme.tenant --log-key k");
-    assertThat(taken).isEqualTo(new Result(ExitCode.OK, """
+    Result imported = shell.run("tenant import acme.tenant --log-key k");
+    assertThat(imported).isEqualTo(new Result(ExitCode.OK, """
                   IMPORTED  ALREADY PRESENT  NOT IMPORTED
         versions  4         1                0
         policies  2         0                0
@@ -137,7 +137,7 @@ class TenantMoveCommandsTest {
     Result cut = shell.run("tenant import cut");
     assertThat(cut.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(cut.err()).isEqualTo("Error: the file 'cut' cannot be imported: the file is truncated.\n");
-    nexus.answer("/v1/tenants/import-key", 200, "key-of-c\n");
+    nexus.respond("/v1/tenants/import-key", 200, "key-of-c\n");
     assertThat(shell.run("tenant import acme.tenant").err()).endsWith(
         "cannot be imported: the file is encrypted for import key key-of-b, but this cluster's import key is key-of-c.\n");
     assertThat(shell.run("tenant export acme --for k").err()).isEqualTo("Error: --out is required.\n");
@@ -145,7 +145,7 @@ class TenantMoveCommandsTest {
 
   @Test
   void exportListsOmissionsAndShowsProgress() {
-    nexus.answer("/v1/tenants/import-key", 200, "key-of-b\n").answer("/v1/tenants/import", 200, TAKEN).answer(
+    nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n").respond("/v1/tenants/import", 200, IMPORTED).respond(
         "/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5,'notCarried':[{'what':'a','why':'b'}]}");
     String export = "tenant export acme --for key-of-b -o acme.tenant";
     assertThat(shell.run(export).err()).isEqualTo("spike: not exported: a; b\n");

@@ -52,8 +52,8 @@ class TerminalTest {
 
   @Test
   void recoveryShardIsReadWithoutEcho() throws Exception {
-    nexus.answer("/v1/operator/restore", 200, "{'collected':1,'remaining':1,'restored':false}");
-    String shown = typed(RESTORER, "Enter recovery shard: ", "spike:2:" + "ab".repeat(32) + "\n", ExitCode.OK,
+    nexus.respond("/v1/operator/restore", 200, "{'collected':1,'remaining':1,'restored':false}");
+    String shown = runOnTerminal(RESTORER, "Enter recovery shard: ", "spike:2:" + "ab".repeat(32) + "\n", ExitCode.OK,
         "operator", "restore");
 
     assertThat(shown).contains("Enter recovery shard: ", "Shards collected:  1").doesNotContain("spike:2", "abab");
@@ -63,9 +63,9 @@ class TerminalTest {
 
   @Test
   void valueIsReadWithoutEchoOrExtraNewline() throws Exception {
-    nexus.answer("/v1/secrets/write", 200, "{'version':1,'lostKeys':[],'missingKeys':[],'neighbours':[]}");
+    nexus.respond("/v1/secrets/write", 200, "{'version':1,'lostKeys':[],'missingKeys':[],'neighbours':[]}");
     for (String text : List.of("p\u00e4ss w\u00f6rt\n\n", "two\nlines\n")) {
-      String shown = typed(SUPERUSER, "Value of 'k'", text + CTRL_D, ExitCode.OK, "secret", "put", "a/b",
+      String shown = runOnTerminal(SUPERUSER, "Value of 'k'", text + CTRL_D, ExitCode.OK, "secret", "put", "a/b",
           "k=-");
       assertThat(shown).contains("OK").doesNotContain("w\u00f6rt", "lines");
     }
@@ -76,8 +76,8 @@ class TerminalTest {
 
   @Test
   void cipherKeyIsReadWithoutEcho() throws Exception {
-    nexus.answer("/v1/keys/cipher/import", 200, "{'imported':true}");
-    String shown = typed(SUPERUSER, "Key or shards", "ab".repeat(32) + "\n" + CTRL_D, ExitCode.OK, "operator",
+    nexus.respond("/v1/keys/cipher/import", 200, "{'imported':true}");
+    String shown = runOnTerminal(SUPERUSER, "Key or shards", "ab".repeat(32) + "\n" + CTRL_D, ExitCode.OK, "operator",
         "import-cipher-key");
     assertThat(shown).contains("The key is imported.").doesNotContain("abab");
   }
@@ -85,7 +85,7 @@ class TerminalTest {
   @Test
   void lineTruncatedByTerminalIsRejected() throws Exception {
     assertThat(
-        typed(SUPERUSER, "Value of 'k'", "x".repeat(5000) + "\n" + CTRL_D, ExitCode.USAGE, "secret", "put",
+        runOnTerminal(SUPERUSER, "Value of 'k'", "x".repeat(5000) + "\n" + CTRL_D, ExitCode.USAGE, "secret", "put",
             "a/b", "k=-"))
         .contains("the terminal truncates lines at 4095 bytes; read the input from a file or a pipe")
         .doesNotContain("xx");
@@ -93,7 +93,7 @@ class TerminalTest {
   }
 
   /** What the terminal showed. */
-  private String typed(SpiffeId who, String prompt, String text, int exitCode, String... words)
+  private String runOnTerminal(SpiffeId who, String prompt, String text, int exitCode, String... words)
       throws Exception {
     List<String> command = new ArrayList<>(List.of("python3", "-c", TYPIST, prompt, text,
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",

@@ -15,7 +15,7 @@ class TreeFileTest {
   private static final String SECRET = "tenants.acme.clusters.prod.namespaces.web.secrets.db";
 
   private static String errors(String file) {
-    Shell shell = Shell.connectedTo(Shell.NOBODY);
+    Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
     shell.input = file.replace('\'', '"').getBytes(UTF_8);
     Shell.Result result = shell.run("apply -f -");
     assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.USAGE);

@@ -26,8 +26,8 @@ class WatchCommandTest {
 
   @Test
   void changeIsPrintedAsTextOrJsonLine() {
-    nexus.answer("/v1/watch?path=app", 200, CHANGES)
-        .answer("/v1/watch?path=app&from=1.9", 410, "{}");
+    nexus.respond("/v1/watch?path=app", 200, CHANGES)
+        .respond("/v1/watch?path=app&from=1.9", 410, "{}");
     Result people = shell.run("watch app");
     assertThat(people.out()).isEqualTo("1.8  2026-01-02T03:04:05.600Z  SecretDeleted  app/db  v1  v2\n"
         + "1.9  2026-01-02T03:04:06Z  PolicyWritten  policy readers of tenant acme  v3\n");
@@ -38,7 +38,7 @@ class WatchCommandTest {
 
   @Test
   void metadataAndExpiryEventsAreRequestedWithInclude() {
-    nexus.answer("/v1/watch?include=metadata,expiry", 410, "{}").answer("/v1/watch?include=expiry", 410, "{}");
+    nexus.respond("/v1/watch?include=metadata,expiry", 410, "{}").respond("/v1/watch?include=expiry", 410, "{}");
     shell.run("watch --include expiry,metadata");
     shell.run("watch --include expiry");
     assertThat(nexus.requests).containsExactly("/v1/watch?include=metadata,expiry", "/v1/watch?include=expiry");
@@ -46,15 +46,15 @@ class WatchCommandTest {
 
   @Test
   void watchExitsWhenStdoutCloses() {
-    nexus.answer("/v1/watch", 200, CHANGES);
-    shell.unread = true;
+    nexus.respond("/v1/watch", 200, CHANGES);
+    shell.stdoutClosed = true;
     assertThat(shell.run("watch")).isEqualTo(
         new Result(ExitCode.UNAVAILABLE, "", "Error: cannot write to standard output.\n"));
   }
 
   @Test
   void revocationEndsWatchAsDenied() {
-    nexus.answer("/v1/watch", 200,
+    nexus.respond("/v1/watch", 200,
         CHANGES + "{'position':'1.11','err':'access_unauthorized'}\n");
     Result ended = shell.run("watch --request-id my-id");
     assertThat(ended.exitCode()).isEqualTo(ExitCode.DENIED);
@@ -62,14 +62,14 @@ class WatchCommandTest {
     assertThat(ended.err())
         .isEqualTo("Error: Permission denied: read access was revoked. For the reason, an administrator "
             + "can run: spike why my-id\n");
-    nexus.answer("/v1/watch", 401, "{'err':'access_unauthorized'}");
+    nexus.respond("/v1/watch", 401, "{'err':'access_unauthorized'}");
     assertThat(shell.run("watch --request-id my-id").err()).startsWith("Error: Unauthorized access.");
   }
 
   @Test
   void execRunsCommandAfterChanges(@TempDir Path directory) {
     Path ran = directory.resolve("ran");
-    nexus.answer("/v1/watch", 200, CHANGES).answer("/v1/watch?from=1.9",
+    nexus.respond("/v1/watch", 200, CHANGES).respond("/v1/watch?from=1.9",
         200, "{'position':'1.9'}\n");
     Thread watching = Thread.ofVirtual().start(() -> shell.run("watch", "--exec", "echo x >> " + ran));
     await().until(() -> Files.exists(ran));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.Shell.Result;
-import io.spike.cli.audit.Bundles;
+import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.audit.FakeWitness;
 import io.spike.cli.line.ExitCode;
 import io.spike.identity.SvidSource;
@@ -30,13 +30,13 @@ class WitnessTest {
   @RegisterExtension
   static final FakeNexus nexus = new FakeNexus();
   private FakeWitness witness;
-  private Bundles log;
+  private TestAuditLog log;
   private final Shell shell = nexus.shell();
 
   @BeforeEach
   void start() throws Exception {
     witness = new FakeWitness();
-    log = Bundles.in(directory.resolve("store"));
+    log = TestAuditLog.create(directory.resolve("store"));
   }
 
   @AfterEach
@@ -55,7 +55,7 @@ class WitnessTest {
 
   @Test
   void witnessCaFlagTrustsPrivateCa() throws Exception {
-    nexus.answer(CHECKPOINT, 200, log.checkpoints().getFirst());
+    nexus.respond(CHECKPOINT, 200, log.checkpoints().getFirst());
     Path ca = Files.write(directory.resolve("ca"), FakeNexus.AUTHORITY.x509Bundle().getFirst().getEncoded());
     try (SvidSource identity = FakeNexus.AUTHORITY.svidSource(FakeNexus.NEXUS);
         FakeWitness secure = new FakeWitness(Tls.server(identity, _ -> true))) {
@@ -70,25 +70,25 @@ class WitnessTest {
   void witnessSignsOnlyExtendingCheckpoints() {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
-    nexus.answer(CHECKPOINT, 200, first);
+    nexus.respond(CHECKPOINT, 200, first);
     assertThat(signed("audit checkpoint").out()).startsWith(first + "\u2014 witness.example.org/w1 ").hasLineCount(6);
 
-    nexus.answer(CHECKPOINT, 200, newest).answer("/v1/audit/consistency {'size':6,'to':8}", 200, log.consistency(6));
+    nexus.respond(CHECKPOINT, 200, newest).respond("/v1/audit/consistency {'size':6,'to':8}", 200, log.consistency(6));
     assertThat(signed("audit checkpoint").out()).startsWith(newest + "\u2014 witness.example.org/w1 ");
     assertThat(signed("audit checkpoint").exitCode()).as("the same once more").isZero();
 
-    nexus.answer(CHECKPOINT, 200, first);
+    nexus.respond(CHECKPOINT, 200, first);
     assertThat(signed("audit checkpoint")).isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "",
         "Error: Cosigning failed: the witness witness.example.org/w1 has signed a checkpoint of 8 entries, but the cluster's latest has 6: the log was truncated.\n"));
   }
 
   @Test
   void forkedLogIsNotCosigned() throws IOException {
-    nexus.answer(CHECKPOINT, 200, log.checkpoints().getLast());
+    nexus.respond(CHECKPOINT, 200, log.checkpoints().getLast());
     assertThat(signed("audit checkpoint").exitCode()).isZero();
-    try (Bundles fork = log.forked(directory.resolve("fork"))) {
+    try (TestAuditLog fork = log.fork(directory.resolve("fork"))) {
       for (String head : fork.checkpoints()) {
-        nexus.answer(CHECKPOINT, 200, head).answer("/v1/audit/consistency", 200, fork.consistency(8));
+        nexus.respond(CHECKPOINT, 200, head).respond("/v1/audit/consistency", 200, fork.consistency(8));
         assertThat(signed("audit checkpoint").err())
             .startsWith("Error: Cosigning failed: the checkpoint of ")
             .endsWith(" entries is inconsistent with one that the witness witness.example.org/w1 signed earlier.\n");
@@ -98,11 +98,11 @@ class WitnessTest {
 
   @Test
   void cosignedBundleVerifiesInJavaAndPython() throws Exception {
-    nexus.answer("/v1/audit/prove", 200, log.json(4)).answer("/v1/audit/span", 200, log.span(2, 5));
+    nexus.respond("/v1/audit/prove", 200, log.json(4)).respond("/v1/audit/span", 200, log.span(2, 5));
     for (String command : new String[]{"audit prove 4", "audit prove 2 5"}) {
       Path bundle = file("bundle.json", signed(command).out());
       String verify = "audit verify " + bundle + " --log-key " + log.key();
-      Shell offline = Shell.connectedTo(Shell.NOBODY);
+      Shell offline = Shell.connectedTo(Shell.UNREACHABLE);
       assertThat(offline.run(verify).exitCode()).as("without asking for it").isZero();
       assertThat(offline.run(verify + " --witness-key " + witness.key()).out())
           .endsWith("Witness    witness.example.org/w1, 2027-01-15T08:00:00Z\n");
@@ -144,7 +144,7 @@ class WitnessTest {
         .isEqualTo("Error: --witness: 'ftp://x' is not an https:// URL.\n");
     assertThat(shell.run("audit checkpoint --witness https://x --witness-key " + log.key()).err())
         .isEqualTo("Error: --witness-key: the witness key has signature type 1, expected 4.\n");
-    nexus.answer(CHECKPOINT, 200, log.checkpoints().getLast());
+    nexus.respond(CHECKPOINT, 200, log.checkpoints().getLast());
     assertThat(shell.run("audit checkpoint --witness " + witness.url() + "/no --witness-key " + witness.key()).err())
         .endsWith(
             "refused to sign: HTTP status 404. Check that it is configured with the key from 'spike audit key'; a restore changes the log's name (origin).\n");

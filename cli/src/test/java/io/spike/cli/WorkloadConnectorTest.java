@@ -38,7 +38,7 @@ class WorkloadConnectorTest {
 
   @BeforeEach
   void start() throws IOException {
-    nexus.answer("/v1/secrets/names", 200, "{'names':[{'path':'a'}],'next':''}");
+    nexus.respond("/v1/secrets/names", 200, "{'names':[{'path':'a'}],'next':''}");
     workloadApi = DevWorkloadApi.start(FakeNexus.AUTHORITY, true);
     Path socket = directory.resolve("w.sock");
     endpoint = workloadApi.listen(socket, Registrations.everyone(PILOT)).endpoint();
@@ -92,10 +92,10 @@ class WorkloadConnectorTest {
 
   @Test
   void watchSurvivesCaRotation() throws Exception {
-    String told = "{'position':'1.7'}\n";
-    nexus.answer("/v1/watch", 200, told).answer("/v1/watch?from=1.7",
-        200, told);
-    try (FakeNexus next = FakeNexus.started().answer("/v1/watch?from=1.7", 410, "{}")) {
+    String event = "{'position':'1.7'}\n";
+    nexus.respond("/v1/watch", 200, event).respond("/v1/watch?from=1.7",
+        200, event);
+    try (FakeNexus next = FakeNexus.started().respond("/v1/watch?from=1.7", 410, "{}")) {
       shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
       shell.environment.put("SPIKE_ADDR", nexus.address() + "," + next.address());
       FutureTask<Result> watch = new FutureTask<>(() -> shell.run("watch"));
@@ -111,24 +111,24 @@ class WorkloadConnectorTest {
   @Test
   void spikeAddrListOverridesUpstreamVariable() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
-    shell.environment.put("SPIKE_NEXUS_API_URL", Shell.NOBODY.toString());
-    shell.environment.put("SPIKE_ADDR", Shell.NOBODY + ", " + nexus.address());
+    shell.environment.put("SPIKE_NEXUS_API_URL", Shell.UNREACHABLE.toString());
+    shell.environment.put("SPIKE_ADDR", Shell.UNREACHABLE + ", " + nexus.address());
     assertThat(shell.run("secret list").out()).isEqualTo("- a\n");
   }
 
   @Test
   void addrFlagOverridesEnvironment() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
-    shell.environment.put("SPIKE_ADDR", Shell.NOBODY.toString());
-    assertThat(shell.run("secret list --addr " + Shell.NOBODY + " --addr " + nexus.address()).out()).isEqualTo("- a\n");
+    shell.environment.put("SPIKE_ADDR", Shell.UNREACHABLE.toString());
+    assertThat(shell.run("secret list --addr " + Shell.UNREACHABLE + " --addr " + nexus.address()).out()).isEqualTo("- a\n");
   }
 
   @Test
   void laterReadsPreferClientZone() throws Exception {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_ADDR", nexus.address().toString());
-    try (FakeNexus near = FakeNexus.started().answer("/v1/secrets/names", 200, "{'names':[{'path':'b'}],'next':''}")) {
-      nexus.answer("/v1/secrets/names", 200, "{'names':[{'path':'a'}],'next':'a'}", "X-Spike-Members",
+    try (FakeNexus near = FakeNexus.started().respond("/v1/secrets/names", 200, "{'names':[{'path':'b'}],'next':''}")) {
+      nexus.respond("/v1/secrets/names", 200, "{'names':[{'path':'a'}],'next':'a'}", "X-Spike-Members",
           nexus.address() + ";zone=west," + near.address() + ";zone=east");
       shell.environment.put("SPIKE_ZONE", "east");
       assertThat(shell.run("secret list").out()).isEqualTo("- a\n- b\n");

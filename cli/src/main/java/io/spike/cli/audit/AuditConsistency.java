@@ -40,8 +40,8 @@ public final class AuditConsistency extends ClusterVerb {
     TreeHead older = head(text, key, "the file '" + file + "'");
     Cosigning witness = Cosigning.of(parsed, console);
     return client -> {
-      ConsistencyProof proof = witness.signed(client, () -> client.consistency(older.size()),
-          ConsistencyProof::checkpoint, (answer, signed) -> new ConsistencyProof(signed, answer.consistency()));
+      ConsistencyProof proof = witness.cosign(client, () -> client.consistency(older.size()),
+          ConsistencyProof::checkpoint, (response, signed) -> new ConsistencyProof(signed, response.consistency()));
       TreeHead newest = head(proof.checkpoint(), key, "the cluster's response");
       try {
         newest.checkExtends(older, proof.consistency());

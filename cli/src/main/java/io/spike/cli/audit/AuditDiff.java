@@ -59,7 +59,7 @@ public final class AuditDiff extends ClusterVerb {
     String to = parsed.has(TO) ? ReadArguments.moment(parsed, TO).toString() : "";
     return client -> {
       Gaps gaps = new Gaps();
-      Collection<Difference> all = all(client, from.toString(), to, gaps);
+      Collection<Difference> all = fetchDifferences(client, from.toString(), to, gaps);
       Renderer renderer = new Renderer(console.out(), format);
       all.forEach(each -> renderer.record(RawJson.of(ReportCodecs.line(each)), () -> print(console.out(), each)));
       if (all.isEmpty() && gaps.isEmpty())
@@ -68,15 +68,15 @@ public final class AuditDiff extends ClusterVerb {
     };
   }
 
-  private record Thing(String subject, String name, String tenant) {}
+  private record SubjectKey(String subject, String name, String tenant) {}
 
-  private static Collection<Difference> all(SpikeClient client, String from, String to, Gaps gaps) {
-    Map<Thing, Difference> all = new LinkedHashMap<>();
+  private static Collection<Difference> fetchDifferences(SpikeClient client, String from, String to, Gaps gaps) {
+    Map<SubjectKey, Difference> all = new LinkedHashMap<>();
     DiffRequest request = new DiffRequest(from, to, 0);
     while (true) {
       DiffAnswer page = client.reports().diff(request);
-      page.differences().forEach(each -> all.merge(new Thing(each.subject(), each.name(), each.tenant()), each,
-          AuditDiff::and));
+      page.differences().forEach(each -> all.merge(new SubjectKey(each.subject(), each.name(), each.tenant()), each,
+          AuditDiff::merge));
       page.gaps().forEach(gaps);
       if (page.next() == 0)
         return all.values();
@@ -85,7 +85,7 @@ public final class AuditDiff extends ClusterVerb {
     }
   }
 
-  private static Difference and(Difference first, Difference next) {
+  private static Difference merge(Difference first, Difference next) {
     return new Difference(first.subject(), first.name(), first.tenant(), first.before(), next.after(),
         union(first.kinds(), next.kinds()), union(first.actors(), next.actors()), first.entries() + next.entries(),
         next.position(), next.time());

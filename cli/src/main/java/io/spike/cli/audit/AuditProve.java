@@ -51,12 +51,12 @@ public final class AuditProve extends ClusterVerb {
       if (!to.equals(from))
         to.requireInLog(client);
       if (sequences.size() == 1) {
-        AuditBundle bundle = witness.signed(client, () -> client.prove(sequence), AuditBundle::checkpoint,
+        AuditBundle bundle = witness.cosign(client, () -> client.prove(sequence), AuditBundle::checkpoint,
             AuditBundle::withCheckpoint);
         Evidence.write(file, JsonText.indented(AuditCodecs.BUNDLE.encode(bundle), INDENT), console);
         requireDetails(bundle);
       } else {
-        Evidence.write(file, AuditCodecs.SPAN.encode(witness.signed(client, () -> client.reports().span(sequence, last),
+        Evidence.write(file, AuditCodecs.SPAN.encode(witness.cosign(client, () -> client.reports().span(sequence, last),
             AuditSpan::checkpoint, AuditSpan::withCheckpoint)), console);
       }
       return ExitCode.OK;

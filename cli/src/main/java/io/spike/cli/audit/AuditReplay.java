@@ -32,7 +32,7 @@ public final class AuditReplay implements Verb {
   @Override
   public int run(Parsed parsed, Console console) throws CommandException {
     List<String> program = parsed.arguments(0, Integer.MAX_VALUE);
-    if (program.size() > parsed.behindDashes())
+    if (program.size() > parsed.argumentsAfterDashes())
       throw CommandException
           .usage("put the program after --, for example: spike audit replay --to 2h -- spike policy list");
     if (!parsed.has(TO))

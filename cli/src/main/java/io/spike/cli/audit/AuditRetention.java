@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code spike audit retention}. */
 public final class AuditRetention extends ClusterVerb {
 
-  private static final String ANSWERS = "--answers";
+  private static final String ACCESS_RECORDS = "--answers";
   private static final String DENIALS = "--denials";
 
   public AuditRetention() {
@@ -28,18 +28,18 @@ public final class AuditRetention extends ClusterVerb {
         "Without a tenant, applies to records that belong to no tenant. Expired records are permanently",
         "removed within a day. Records of changes are kept forever, and proofs remain valid." + "\n\nExample:"
             + "\n  spike audit retention acme --answers 90 --denials 365")
-        .with(Flag.value("DAYS", "days to keep access records; 0 keeps them forever", ANSWERS))
+        .with(Flag.value("DAYS", "days to keep access records; 0 keeps them forever", ACCESS_RECORDS))
         .with(Flag.value("DAYS", "days to keep denial records; 0 keeps them forever", DENIALS));
   }
 
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(0, 1);
-    Long answers = days(parsed, ANSWERS);
-    Long denials = days(parsed, DENIALS);
+    Long accessDays = days(parsed, ACCESS_RECORDS);
+    Long denialDays = days(parsed, DENIALS);
     return client -> {
-      Retention kept = client.audit().retention(arguments.isEmpty() ? "" : arguments.getFirst(), answers, denials);
-      console.out().print("answers  " + text(kept.answers()) + "\ndenials  " + text(kept.denials()) + "\n");
+      Retention retention = client.audit().retention(arguments.isEmpty() ? "" : arguments.getFirst(), accessDays, denialDays);
+      console.out().print("answers  " + text(retention.answers()) + "\ndenials  " + text(retention.denials()) + "\n");
       return ExitCode.OK;
     };
   }

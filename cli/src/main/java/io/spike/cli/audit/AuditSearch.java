@@ -37,11 +37,11 @@ public final class AuditSearch extends ClusterVerb {
   private static final String COUNT = "--count";
   private static final String GROUP_BY = "--group-by";
   private static final String PROVE = "--prove";
-  private static final String NOTHING = "no matching records";
+  private static final String EMPTY_MESSAGE = "no matching records";
   private static final int LIMIT_DEFAULT = 100;
-  private static final int SHOWN = 9;
+  private static final int TABLE_COLUMNS = 9;
   /** Records between checks for a closed output pipe. */
-  private static final int RECORDS_BETWEEN_LOOKS = 100;
+  private static final int RECORDS_PER_OUTPUT_CHECK = 100;
 
   public AuditSearch() {
     super(false);
@@ -136,11 +136,11 @@ public final class AuditSearch extends ClusterVerb {
     List<AuditRecord> records = ProvenSearch.write(client, query, gaps, witness, file, console);
     Rows rows = rows(console, format);
     records.forEach(record -> print(rows, format, record));
-    return rows.end(console, NOTHING, gaps);
+    return rows.end(console, EMPTY_MESSAGE, gaps);
   }
 
   private static Rows rows(Console console, Format format) {
-    return new Rows(console.out(), format, SHOWN, "time", "operation", "path", "version", "count", "outcome", "actor",
+    return new Rows(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count", "outcome", "actor",
         "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login");
   }
 
@@ -156,9 +156,9 @@ public final class AuditSearch extends ClusterVerb {
       }
       printed[0]++;
       print(rows, format, record);
-      return printed[0] % RECORDS_BETWEEN_LOOKS != 0 || !console.out().checkError();
+      return printed[0] % RECORDS_PER_OUTPUT_CHECK != 0 || !console.out().checkError();
     });
-    int exitCode = rows.end(console, NOTHING, gaps);
+    int exitCode = rows.end(console, EMPTY_MESSAGE, gaps);
     console.flush();
     return exitCode;
   }
@@ -197,6 +197,6 @@ public final class AuditSearch extends ClusterVerb {
         query.groupBy().equals(AuditQuery.ALL) ? "of" : query.groupBy());
     counts.entrySet().stream().sorted((a, b) -> Long.compare(b.getValue(), a.getValue()))
         .forEach(each -> rows.row(each.getValue(), each.getKey()));
-    return rows.end(console, NOTHING, gaps);
+    return rows.end(console, EMPTY_MESSAGE, gaps);
   }
 }

@@ -47,7 +47,7 @@ public final class AuditText extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     Cosigning witness = signed ? Cosigning.of(parsed, console) : Cosigning.NONE;
     return client -> {
-      console.out().print(witness.signed(client, () -> text.apply(client), head -> head, (_, head) -> head));
+      console.out().print(witness.cosign(client, () -> text.apply(client), head -> head, (_, head) -> head));
       return ExitCode.OK;
     };
   }

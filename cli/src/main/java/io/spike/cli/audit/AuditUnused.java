@@ -12,7 +12,7 @@ import io.spike.cli.output.Format;
 /** {@code spike audit unused}. */
 public final class AuditUnused extends ClusterVerb {
 
-  private static final int SHOWN = 4;
+  private static final int TABLE_COLUMNS = 4;
 
   public AuditUnused() {
     super(false);
@@ -33,7 +33,7 @@ public final class AuditUnused extends ClusterVerb {
     return client -> {
       Gaps gaps = new Gaps();
       UnusedAnswer unused = client.audit().onGap(gaps).unused(span.since());
-      Rows rows = new Rows(console.out(), format, SHOWN, "what", "name", "written", "used");
+      Rows rows = new Rows(console.out(), format, TABLE_COLUMNS, "what", "name", "written", "used");
       unused.secrets().forEach(each -> rows.row("secret", each.name(), each.written(), each.used()));
       unused.policies().forEach(each -> rows.row("policy", each.name(), each.written(), each.used()));
       return rows.end(console, "no unused secrets or policies", gaps);

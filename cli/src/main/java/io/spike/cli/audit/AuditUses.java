@@ -25,20 +25,20 @@ import org.jspecify.annotations.Nullable;
 public final class AuditUses extends ClusterVerb {
 
   private static final String IGNORE_KEY = "--ignore-key";
-  private static final int SHOWN = 9;
+  private static final int TABLE_COLUMNS = 9;
 
   private final Supplier<Command> command;
   private final int arguments;
-  private final String none;
-  private final Query question;
+  private final String emptyMessage;
+  private final Query query;
 
   /** The audit query to run. */
   private interface Query {
-    List<SecretUse> ask(Asked asked) throws CommandException;
+    List<SecretUse> run(QueryContext context) throws CommandException;
   }
 
   /** @param audit reports to {@code gaps} */
-  private record Asked(Audit audit, Gaps gaps, Console console, List<String> arguments, Span span,
+  private record QueryContext(Audit audit, Gaps gaps, Console console, List<String> arguments, Span span,
       List<String> ignoredKeys) {
 
     List<SecretUse> uses(String path, String actor) {
@@ -46,16 +46,16 @@ public final class AuditUses extends ClusterVerb {
     }
   }
 
-  private AuditUses(Supplier<Command> command, int arguments, String none, Query question) {
+  private AuditUses(Supplier<Command> command, int arguments, String emptyMessage, Query query) {
     super(false);
     this.command = command;
     this.arguments = arguments;
-    this.none = none;
-    this.question = question;
+    this.emptyMessage = emptyMessage;
+    this.query = query;
   }
 
   /** {@code who-read}. */
-  public static AuditUses ofPath() {
+  public static AuditUses whoRead() {
     return new AuditUses(() -> Span.addTo(Command.named("who-read", "<path>",
         "Show who read a secret: which version, how often and under which policy.",
         "The GRANT column is the log position at which the policy was written; 'spike operator log' shows its author."
@@ -66,28 +66,28 @@ public final class AuditUses extends ClusterVerb {
   }
 
   /** {@code blast-radius}. */
-  public static AuditUses byIdentity() {
+  public static AuditUses blastRadiusCommand() {
     return new AuditUses(() -> Span.addTo(Command.named("blast-radius", "<spiffe-id>",
         "List the secrets exposed to an identity, and which of them to rotate.",
         "STATE is 'current' if the current version still contains an exposed value, and 'live' if an older",
         "version that is still readable does." + "\n\nExample:"
             + "\n  spike audit blast-radius spiffe://example.org/workload/shop --since 1d")),
-        1, "no secrets are recorded as exposed to this identity", AuditUses::radius);
+        1, "no secrets are recorded as exposed to this identity", AuditUses::blastRadius);
   }
 
   /** {@code rotation-debt}. */
-  public static AuditUses debt() {
+  public static AuditUses rotationDebt() {
     return new AuditUses(() -> Span.addSinceTo(Command.named("rotation-debt", "",
         "List secrets to rotate because an identity that knows them has lost access.",
         "A secret leaves the list once a new version changes all of the exposed values.")), 0,
-        "no secrets need rotation", asked -> asked.uses("", ""));
+        "no secrets need rotation", context -> context.uses("", ""));
   }
 
-  private static List<SecretUse> readers(Asked asked) throws CommandException {
-    String path = asked.arguments.getFirst();
+  private static List<SecretUse> readers(QueryContext context) throws CommandException {
+    String path = context.arguments.getFirst();
     if (path.isEmpty())
       throw CommandException.usage("the path is empty.");
-    return asked.uses(path, "").stream().filter(SecretUse::read).toList();
+    return context.uses(path, "").stream().filter(SecretUse::read).toList();
   }
 
   /** Rejects an invalid SPIFFE ID, for which an empty result would be misleading. */
@@ -99,14 +99,14 @@ public final class AuditUses extends ClusterVerb {
     }
   }
 
-  private static List<SecretUse> radius(Asked asked) throws CommandException {
-    String id = spiffeId(asked.arguments.getFirst());
-    Console console = asked.console;
-    Span span = asked.span;
-    List<SecretUse> uses = asked.uses("", id);
-    Map<String, Long> operations = asked.audit.count(new AuditQuery(null, id, "", "", "", "", "", "", "",
+  private static List<SecretUse> blastRadius(QueryContext context) throws CommandException {
+    String id = spiffeId(context.arguments.getFirst());
+    Console console = context.console;
+    Span span = context.span;
+    List<SecretUse> uses = context.uses("", id);
+    Map<String, Long> operations = context.audit.count(new AuditQuery(null, id, "", "", "", "", "", "", "",
         span.since(), span.until(), 0, 0, "", 0, "operation"));
-    boolean complete = asked.gaps.isEmpty();
+    boolean complete = context.gaps.isEmpty();
     if (!operations.isEmpty()) {
       console.notice((complete ? "requests by this identity: " : "requests by this identity (incomplete): ")
           + operations.entrySet().stream()
@@ -130,7 +130,7 @@ public final class AuditUses extends ClusterVerb {
     return uses;
   }
 
-  private static @Nullable String note(SecretUse use) {
+  private static @Nullable String remark(SecretUse use) {
     String carried = carried(use);
     if (use.tokenOf().isEmpty())
       return carried;
@@ -164,19 +164,19 @@ public final class AuditUses extends ClusterVerb {
     Span span = Span.of(parsed);
     return client -> {
       Gaps gaps = new Gaps();
-      List<SecretUse> uses = question
-          .ask(new Asked(client.audit().onGap(gaps), gaps, console, given, span, parsed.values(IGNORE_KEY)));
-      Rows rows = new Rows(console.out(), format, SHOWN, "path", "version", "state", "how", "count", "last", "actor",
+      List<SecretUse> uses = query
+          .run(new QueryContext(client.audit().onGap(gaps), gaps, console, given, span, parsed.values(IGNORE_KEY)));
+      Rows rows = new Rows(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count", "last", "actor",
           "policy", "grant", "first", "allowed", "note");
-      if (uses.stream().anyMatch(use -> note(use) != null))
+      if (uses.stream().anyMatch(use -> remark(use) != null))
         rows.showLastColumn();
       for (SecretUse use : uses) {
         rows.row(use.path(), use.version(), use.state().wire(),
             use.exported() ? "exported" : use.read() ? "read" : "wrote", use.count(), use.last(),
             use.actor(), use.policy(), use.grant().sequence() == 0 ? null : use.grant(), use.first(), use.allowed(),
-            note(use));
+            remark(use));
       }
-      return rows.end(console, none, gaps);
+      return rows.end(console, emptyMessage, gaps);
     };
   }
 }

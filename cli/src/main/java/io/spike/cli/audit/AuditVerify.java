@@ -50,42 +50,42 @@ public final class AuditVerify implements Verb {
     Witness witness = Evidence.witness(parsed);
     PrintStream out = console.out();
     try {
-      if (Evidence.isFile(AuditHistory.FORMAT, file)) {
+      if (Evidence.fileHasFormat(AuditHistory.FORMAT, file)) {
         history(file, key, witness, parsed, out);
         return ExitCode.OK;
       }
       byte[] bundle = Evidence.read(file);
-      if (Evidence.is(AuditHistory.FORMAT, bundle))
+      if (Evidence.hasFormat(AuditHistory.FORMAT, bundle))
         throw CommandException
             .usage("'" + file + "' is not a regular file; save the history to a file first, because it is read twice.");
-      boolean oldFindings = Evidence.is(AuditFindings.FORMAT, bundle);
-      if (oldFindings || Evidence.is(AuditFindings.FORMAT_2, bundle)) {
+      boolean oldFindings = Evidence.hasFormat(AuditFindings.FORMAT, bundle);
+      if (oldFindings || Evidence.hasFormat(AuditFindings.FORMAT_2, bundle)) {
         FindingsVerifier.Proven findings = FindingsVerifier.verify(bundle, key);
-        requireWhole("span", findings.span().closed(), parsed);
-        String signed = signed(witness, findings.span().head());
-        line(out, "Query", findings.query().isEmpty() ? "all" : findings.query());
-        line(out, "Found", findings.found().size() + ", marked * among all records in the range");
+        requireNoRemovals("span", findings.span().closed(), parsed);
+        String signed = verifyCosignature(witness, findings.span().head());
+        printLine(out, "Query", findings.query().isEmpty() ? "all" : findings.query());
+        printLine(out, "Found", findings.found().size() + ", marked * among all records in the range");
         print(out, findings.span(), found -> findings.found().contains(found)
             ? " *"
             : findings.undecided().contains(found) ? " ?" : "");
-        line(out, "Witness", signed);
+        printLine(out, "Witness", signed);
         if (!findings.undecided().isEmpty()) {
-          line(out, "Undecided", findings.undecided().size()
+          printLine(out, "Undecided", findings.undecided().size()
               + ", marked ?: they may also match, but the file lacks their request ID or tenant name");
           // Older versions could not put the names of tenants into the file.
           return oldFindings ? ExitCode.OK : ExitCode.INCOMPLETE;
         }
-      } else if (Evidence.is(AuditSpan.FORMAT, bundle) || Evidence.is(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
+      } else if (Evidence.hasFormat(AuditSpan.FORMAT, bundle) || Evidence.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
         SpanVerifier.Proven span = SpanVerifier.verify(bundle, key);
-        requireWhole("span", span.closed(), parsed);
-        String signed = signed(witness, span.head());
+        requireNoRemovals("span", span.closed(), parsed);
+        String signed = verifyCosignature(witness, span.head());
         print(out, span, _ -> "");
-        line(out, "Witness", signed);
+        printLine(out, "Witness", signed);
       } else {
         Proven entry = BundleVerifier.verify(bundle, key);
-        String signed = signed(witness, entry.head());
+        String signed = verifyCosignature(witness, entry.head());
         print(out, entry);
-        line(out, "Witness", signed);
+        printLine(out, "Witness", signed);
       }
       return ExitCode.OK;
     } catch (UnprovenException e) {
@@ -94,16 +94,16 @@ public final class AuditVerify implements Verb {
   }
 
   /** The verifier has checked that the log removed them, but the proof is no longer complete. */
-  private static void requireWhole(String what, long closed, Parsed parsed) throws CommandException {
-    if (closed > 0 && !parsed.has(REMOVED))
+  private static void requireNoRemovals(String what, long removed, Parsed parsed) throws CommandException {
+    if (removed > 0 && !parsed.has(REMOVED))
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
-          "Verification failed: the " + what + " lacks the records of " + closed
+          "Verification failed: the " + what + " lacks the records of " + removed
               + " of its entries, which were removed by retention or tenant erasure. Use " + REMOVED
               + " to accept this.");
   }
 
   /** The witness's name and signing time; null if no witness is required. */
-  private static @Nullable String signed(@Nullable Witness witness, String head) throws UnprovenException {
+  private static @Nullable String verifyCosignature(@Nullable Witness witness, String head) throws UnprovenException {
     return witness == null ? null : witness.name() + ", " + witness.signed(head);
   }
 
@@ -111,39 +111,39 @@ public final class AuditVerify implements Verb {
   private static void history(String file, VerifierKey key, @Nullable Witness witness, Parsed parsed, PrintStream out)
       throws CommandException, UnprovenException {
     HistoryVerifier.Proven proven = history(file, key, _ -> {});
-    requireWhole("history", proven.closed(), parsed);
-    String signed = signed(witness, proven.head());
-    line(out, "Log", proven.log());
-    line(out, "Tenant",
+    requireNoRemovals("history", proven.closed(), parsed);
+    String signed = verifyCosignature(witness, proven.head());
+    printLine(out, "Log", proven.log());
+    printLine(out, "Tenant",
         "number " + proven.tenant() + ", all " + proven.entries() + " entries, under a signed checkpoint of "
             + proven.size() + " entries");
-    closed(out, proven.closed());
+    printRemoved(out, proven.closed());
     history(file, key, each -> print(out, each, _ -> ""));
-    line(out, "Witness", signed);
+    printLine(out, "Witness", signed);
   }
 
   private static HistoryVerifier.Proven history(String file, VerifierKey key, Consumer<SpanVerifier.Numbered> each)
       throws CommandException, UnprovenException {
-    return Evidence.reading(file, in -> HistoryVerifier.verify(in, key, each));
+    return Evidence.readWith(file, in -> HistoryVerifier.verify(in, key, each));
   }
 
   private static void print(PrintStream out, SpanVerifier.Proven span, Function<Found, String> marks) {
-    line(out, "Log", span.log());
-    line(out, "Entries",
+    printLine(out, "Log", span.log());
+    printLine(out, "Entries",
         span.first() + " to " + span.last() + ", complete, under a signed checkpoint of " + span.size() + " entries");
-    closed(out, span.closed());
+    printRemoved(out, span.closed());
     span.records().forEach(each -> print(out, each, marks));
   }
 
-  private static void closed(PrintStream out, long closed) {
-    if (closed > 0)
-      line(out, "Closed", closed + " of them had their records removed");
+  private static void printRemoved(PrintStream out, long removed) {
+    if (removed > 0)
+      printLine(out, "Closed", removed + " of them had their records removed");
   }
 
   private static void print(PrintStream out, SpanVerifier.Numbered each, Function<Found, String> marks) {
     AuditRecord record = each.record();
     String mark = marks.apply(new Found(each.sequence(), each.ordinal()));
-    line(out, each.sequence() + mark, Stream
+    printLine(out, each.sequence() + mark, Stream
         .of(record.time(), record.kind(), record.operation(), record.path(),
             record.version() == 0 ? "" : "v" + record.version(), each.policyText(), record.actor(),
             each.login().isEmpty() ? "" : "(login " + each.login() + ")", record.policy(),
@@ -153,23 +153,23 @@ public final class AuditVerify implements Verb {
 
   private static void print(PrintStream out, Proven proven) {
     AuditRecord record = proven.record();
-    line(out, "Log", proven.log());
-    line(out, "Entry", proven.sequence() + ", under a signed checkpoint of " + proven.size() + " entries");
-    line(out, "Time", record.time());
-    line(out, "Kind", record.kind());
-    line(out, "Tenant", Long.toString(record.tenant()));
-    line(out, "Version", record.version() == 0 ? "" : Long.toString(record.version()));
-    line(out, "Actor", record.actor());
-    line(out, "Login", proven.login());
-    line(out, "Path", record.path());
-    line(out, "Policy", record.policy());
-    line(out, "Reason", record.reason());
-    line(out, "Address", record.address());
-    line(out, "Operation", record.operation());
+    printLine(out, "Log", proven.log());
+    printLine(out, "Entry", proven.sequence() + ", under a signed checkpoint of " + proven.size() + " entries");
+    printLine(out, "Time", record.time());
+    printLine(out, "Kind", record.kind());
+    printLine(out, "Tenant", Long.toString(record.tenant()));
+    printLine(out, "Version", record.version() == 0 ? "" : Long.toString(record.version()));
+    printLine(out, "Actor", record.actor());
+    printLine(out, "Login", proven.login());
+    printLine(out, "Path", record.path());
+    printLine(out, "Policy", record.policy());
+    printLine(out, "Reason", record.reason());
+    printLine(out, "Address", record.address());
+    printLine(out, "Operation", record.operation());
   }
 
   /** Prints nothing if there is no value. */
-  private static void line(PrintStream out, String name, @Nullable String value) {
+  private static void printLine(PrintStream out, String name, @Nullable String value) {
     if (value == null || value.isEmpty())
       return;
     out.println(name + " ".repeat(Math.max(2, 11 - name.length())) + value);

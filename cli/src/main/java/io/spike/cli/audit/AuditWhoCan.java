@@ -15,7 +15,7 @@ import io.spike.client.CallOptions;
 public final class AuditWhoCan extends ClusterVerb {
 
   private static final String ACTION = "--action";
-  private static final int SHOWN = 5;
+  private static final int TABLE_COLUMNS = 5;
 
   public AuditWhoCan() {
     super(false);
@@ -45,11 +45,11 @@ public final class AuditWhoCan extends ClusterVerb {
     String action = parsed.value(ACTION, "read");
     return client -> {
       Gaps gaps = new Gaps();
-      WhoCanAnswer answer = client.audit().onGap(gaps).whoCan(path, action);
-      Rows rows = new Rows(console.out(), format, SHOWN, "who", "identity", "policy", "grant", "seen");
-      answer.identities().forEach(able -> rows.row("identity", able.actor(), able.policy(),
-          able.grant().sequence() == 0 ? null : able.grant(), able.seen()));
-      answer.patterns().forEach(pattern -> rows.row("pattern", pattern.pattern(),
+      WhoCanAnswer response = client.audit().onGap(gaps).whoCan(path, action);
+      Rows rows = new Rows(console.out(), format, TABLE_COLUMNS, "who", "identity", "policy", "grant", "seen");
+      response.identities().forEach(identity -> rows.row("identity", identity.actor(), identity.policy(),
+          identity.grant().sequence() == 0 ? null : identity.grant(), identity.seen()));
+      response.patterns().forEach(pattern -> rows.row("pattern", pattern.pattern(),
           "policy " + (pattern.tenant().isEmpty() ? "" : pattern.tenant() + "/") + pattern.policy(), pattern.grant(),
           null));
       return rows.end(console, "no identity has this permission", gaps);

@@ -39,11 +39,11 @@ final class Cosigning {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   /** Other clients may get newer checkpoints cosigned meanwhile. */
   private static final int ATTEMPTS = 10;
-  private static final Duration BETWEEN = Duration.ofMillis(200);
-  private static final int LONGEST_ANSWER = 1 << 16;
+  private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+  private static final int MAX_RESPONSE_BYTES = 1 << 16;
   private static final int OK = 200;
-  private static final int ANOTHER_SIZE = 409;
-  private static final int UNPROVEN = 422;
+  private static final int SIZE_MISMATCH = 409;
+  private static final int INVALID_PROOF = 422;
 
   static final Cosigning NONE = new Cosigning(null, null, null);
 
@@ -98,39 +98,39 @@ final class Cosigning {
    *
    * @param newest calls the cluster; repeated if the witness has seen a newer checkpoint
    * @param head extracts the checkpoint from a response
-   * @param with replaces the checkpoint in a response
+   * @param withCheckpoint replaces the checkpoint in a response
    */
-  <T> T signed(SpikeClient client, Supplier<T> newest, Function<T, String> head, BiFunction<T, String, T> with)
+  <T> T cosign(SpikeClient client, Supplier<T> newest, Function<T, String> head, BiFunction<T, String, T> withCheckpoint)
       throws CommandException {
     if (witness == null || key == null)
       return newest.get();
     HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
     try (HttpClient http = (tls == null ? builder : builder.sslContext(tls)).build()) {
-      long seen = 0;
-      T answer = newest.get();
+      long witnessSize = 0;
+      T result = newest.get();
       for (int i = 0; i < ATTEMPTS; i++) {
-        String checkpoint = head.apply(answer);
+        String checkpoint = head.apply(result);
         long size = size(checkpoint);
-        if (seen > size) {
+        if (witnessSize > size) {
           // It may have come from a node that lags.
           pause();
-          answer = newest.get();
+          result = newest.get();
           continue;
         }
-        Reply reply = send(http, witness.resolve("add-checkpoint"), request(client, seen, size, checkpoint));
+        Reply reply = send(http, witness.resolve("add-checkpoint"), request(client, witnessSize, size, checkpoint));
         if (reply.status == OK)
-          return with.apply(answer, verified(checkpoint, reply.text, key));
-        seen = seen(reply, seen, size);
+          return withCheckpoint.apply(result, verified(checkpoint, reply.text, key));
+        witnessSize = parseWitnessSize(reply, witnessSize, size);
       }
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
-          "Cosigning failed: the witness " + key.name() + " has signed a checkpoint of " + seen
-              + " entries, but the cluster's latest has " + size(head.apply(answer)) + ": the log was truncated.");
+          "Cosigning failed: the witness " + key.name() + " has signed a checkpoint of " + witnessSize
+              + " entries, but the cluster's latest has " + size(head.apply(result)) + ": the log was truncated.");
     }
   }
 
   private static void pause() throws CommandException {
     try {
-      Thread.sleep(BETWEEN);
+      Thread.sleep(RETRY_DELAY);
     } catch (InterruptedException _) {
       throw interrupted();
     }
@@ -142,12 +142,12 @@ final class Cosigning {
   }
 
   /** The tree size that the witness last cosigned, for the next attempt. */
-  private long seen(Reply reply, long sent, long size) throws CommandException {
+  private long parseWitnessSize(Reply reply, long sent, long size) throws CommandException {
     String name = Objects.requireNonNull(key).name();
-    if (reply.status == UNPROVEN || reply.status == ANOTHER_SIZE && reply.text.equals(sent + "\n") && sent > 0)
+    if (reply.status == INVALID_PROOF || reply.status == SIZE_MISMATCH && reply.text.equals(sent + "\n") && sent > 0)
       throw new CommandException(ExitCode.VERIFICATION_FAILED, "Cosigning failed: the checkpoint of " + size
           + " entries is inconsistent with one that the witness " + name + " signed earlier.");
-    if (reply.status != ANOTHER_SIZE || !reply.text.matches("(0|[1-9][0-9]{0,17})\n"))
+    if (reply.status != SIZE_MISMATCH || !reply.text.matches("(0|[1-9][0-9]{0,17})\n"))
       throw new CommandException(ExitCode.UNAVAILABLE,
           "The witness " + name + " refused to sign: HTTP status "
               + reply.status
@@ -164,10 +164,10 @@ final class Cosigning {
     return Long.parseLong(checkpoint.lines().skip(1).findFirst().orElseThrow());
   }
 
-  private static String request(SpikeClient client, long seen, long size, String checkpoint) {
-    StringBuilder out = new StringBuilder("old " + seen + "\n");
-    if (seen > 0 && seen < size)
-      client.consistency(seen, size).consistency()
+  private static String request(SpikeClient client, long witnessSize, long size, String checkpoint) {
+    StringBuilder out = new StringBuilder("old " + witnessSize + "\n");
+    if (witnessSize > 0 && witnessSize < size)
+      client.consistency(witnessSize, size).consistency()
           .forEach(hash -> out.append(Base64.getEncoder().encodeToString(hash)).append('\n'));
     return out.append('\n').append(checkpoint).toString();
   }
@@ -176,11 +176,11 @@ final class Cosigning {
 
   private static Reply send(HttpClient http, URI to, String request) throws CommandException {
     try {
-      HttpResponse<InputStream> answer = http.send(
+      HttpResponse<InputStream> response = http.send(
           HttpRequest.newBuilder(to).timeout(TIMEOUT).POST(HttpRequest.BodyPublishers.ofString(request)).build(),
           HttpResponse.BodyHandlers.ofInputStream());
-      try (InputStream body = answer.body()) {
-        return new Reply(answer.statusCode(), new String(body.readNBytes(LONGEST_ANSWER), UTF_8));
+      try (InputStream body = response.body()) {
+        return new Reply(response.statusCode(), new String(body.readNBytes(MAX_RESPONSE_BYTES), UTF_8));
       }
     } catch (IOException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, "The witness at " + to + " did not respond: "

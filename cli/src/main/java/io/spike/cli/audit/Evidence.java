@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.cli.command.Console;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -75,7 +75,7 @@ final class Evidence {
     if (json.length >= MAX_FILE)
       throw CommandException.usage("the proof is " + json.length + " bytes, but 'spike audit verify' reads at most "
           + MAX_FILE + "; prove a smaller range of entries.");
-    try (Target file = Target.of(name, console)) {
+    try (OutputTarget file = OutputTarget.of(name, console)) {
       file.write(json);
       file.write('\n');
       file.finish();
@@ -85,24 +85,24 @@ final class Evidence {
   }
 
   /** Whether the proof has this format, which is named at its start. */
-  static boolean is(String format, byte[] evidence) {
+  static boolean hasFormat(String format, byte[] evidence) {
     return new String(evidence, 0, Math.min(evidence.length, HEAD), ISO_8859_1).contains(format);
   }
 
   /** Whether a regular file has this format; false for a pipe or device. */
-  static boolean isFile(String format, String name) throws CommandException {
-    return new File(name).isFile() && is(format, Evidence.<byte[], RuntimeException>reading(name,
+  static boolean fileHasFormat(String format, String name) throws CommandException {
+    return new File(name).isFile() && hasFormat(format, Evidence.<byte[], RuntimeException>readWith(name,
         in -> in.readNBytes(HEAD)));
   }
 
   /** Parses a file. */
   @FunctionalInterface
-  interface Reading<T, E extends Exception> {
+  interface Reader<T, E extends Exception> {
     T read(InputStream file) throws IOException, CommandException, E;
   }
 
   static byte[] read(String name) throws CommandException {
-    return reading(name, in -> {
+    return readWith(name, in -> {
       byte[] bytes = in.readNBytes(MAX_FILE + 1);
       if (bytes.length <= MAX_FILE)
         return bytes;
@@ -110,9 +110,9 @@ final class Evidence {
     });
   }
 
-  static <T, E extends Exception> T reading(String name, Reading<T, E> reading) throws CommandException, E {
+  static <T, E extends Exception> T readWith(String name, Reader<T, E> reader) throws CommandException, E {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(Path.of(name)))) {
-      return reading.read(in);
+      return reader.read(in);
     } catch (NoSuchFileException _) {
       throw CommandException.usage("the file '" + name + "' does not exist.");
     } catch (IOException | InvalidPathException e) {

@@ -40,7 +40,7 @@ final class ProvenSearch {
     AuditPage page = audit.page(query);
     long first = page.first();
     long last = page.last();
-    requireFew(first, last);
+    requireProvableRange(first, last);
     List<AuditRecord> records = new ArrayList<>(page.records());
     if (!page.next().isEmpty())
       audit.query(query.after(page.next()), records::add);
@@ -49,7 +49,7 @@ final class ProvenSearch {
       first = Math.min(first, record.position().sequence());
       last = Math.max(last, record.position().sequence());
     }
-    requireFew(first, last);
+    requireProvableRange(first, last);
     if (last > page.last()) {
       // The range now includes entries that arrived during the search, whose records the search missed.
       records.clear();
@@ -57,7 +57,7 @@ final class ProvenSearch {
     }
     long begin = first;
     long end = last;
-    AuditSpan span = witness.signed(client, () -> client.reports().span(begin, end), AuditSpan::checkpoint,
+    AuditSpan span = witness.cosign(client, () -> client.reports().span(begin, end), AuditSpan::checkpoint,
         AuditSpan::withCheckpoint);
     List<AuditFindings.Found> found = records.stream().filter(record -> !record.outcome().equals(MISSING))
         .map(record -> new AuditFindings.Found(record.position().sequence(), record.ordinal())).toList();
@@ -94,7 +94,7 @@ final class ProvenSearch {
     }
   }
 
-  private static void requireFew(long first, long last) throws CommandException {
+  private static void requireProvableRange(long first, long last) throws CommandException {
     if (last < first)
       throw CommandException.usage("the query covers no log entries, so there is nothing to prove; widen its range.");
     if (last - first >= MAX_ENTRIES)

@@ -90,16 +90,16 @@ final class Rows {
   /**
    * Finishes the output; a table is printed only now.
    *
-   * @param none the hint for a complete result without rows
+   * @param emptyMessage the hint for a complete result without rows
    * @return the exit code
    */
-  int end(Console console, String none, Gaps gaps) {
+  int end(Console console, String emptyMessage, Gaps gaps) {
     if (format == Format.HUMAN)
       table().print(out);
     int exitCode = gaps.end(console, format, columns.size());
     out.flush();
     if (!any && gaps.isEmpty())
-      console.hint(none);
+      console.hint(emptyMessage);
     return exitCode;
   }
 

@@ -40,9 +40,9 @@ public final class Why extends ClusterVerb {
       throw CommandException.usage("this command does not support YAML; use -f json.");
     return client -> {
       Gaps gaps = new Gaps();
-      WhyAnswer answer;
+      WhyAnswer response;
       try {
-        answer = find(client, reference);
+        response = find(client, reference);
       } catch (CommandException notFound) {
         client.audit().onGap(gaps)
             .page(new AuditQuery(null, "", "", "", "", "denied", "", reference, "", null, null, 0, 0, "", 1, ""));
@@ -51,9 +51,9 @@ public final class Why extends ClusterVerb {
         console.notice("no denial with this reference was found");
         return gaps.end(console, format);
       }
-      answer.gaps().forEach(gaps);
-      new Renderer(console.out(), format).print(RawJson.of(ReportCodecs.WHY_ANSWER.encode(answer)),
-          () -> print(console.out(), answer));
+      response.gaps().forEach(gaps);
+      new Renderer(console.out(), format).print(RawJson.of(ReportCodecs.WHY_ANSWER.encode(response)),
+          () -> print(console.out(), response));
       // The JSON object has its gaps already.
       return format == Format.JSON ? gaps.report(console) : gaps.end(console, format);
     };
@@ -71,25 +71,25 @@ public final class Why extends ClusterVerb {
     }
   }
 
-  private static void print(PrintStream out, WhyAnswer answer) {
-    out.println("Denied: " + answer.operation() + " of " + answer.path());
-    out.println("  to " + answer.actor());
-    if (!answer.login().isEmpty())
-      out.println("  logged in as " + answer.login());
-    out.println("  at " + answer.position() + ", " + answer.time().truncatedTo(ChronoUnit.SECONDS));
-    out.println("  because " + answer.rule());
-    if (answer.count() > 1)
-      out.print("  the last of " + answer.count() + " denials counted in one record\n");
-    WhyAnswer.Lost lost = answer.lost();
+  private static void print(PrintStream out, WhyAnswer response) {
+    out.println("Denied: " + response.operation() + " of " + response.path());
+    out.println("  to " + response.actor());
+    if (!response.login().isEmpty())
+      out.println("  logged in as " + response.login());
+    out.println("  at " + response.position() + ", " + response.time().truncatedTo(ChronoUnit.SECONDS));
+    out.println("  because " + response.rule());
+    if (response.count() > 1)
+      out.print("  the last of " + response.count() + " denials counted in one record\n");
+    WhyAnswer.Lost lost = response.lost();
     if (lost != null)
       out.print("Revoked: policy " + lost.policy() + " version " + lost.version() + " allowed it until it was "
           + lost.change() + "\n  at " + lost.position() + ", " + lost.time().truncatedTo(ChronoUnit.SECONDS) + ", by "
           + lost.author() + "\n");
-    answer.near()
+    response.near()
         .forEach(near -> out.print("Close match: policy " + near.policy() + " version " + near.version() + " "
             + near.missing() + "\n  it applies to " + near.pathPattern() + " and " + near.spiffeIdPattern()
             + "\n  written at " + near.position() + " by " + near.author() + "\n"));
-    if (answer.allowedNow())
+    if (response.allowedNow())
       out.print("The request would now be allowed.\n");
   }
 }

@@ -43,14 +43,14 @@ final class IssuerApply extends ClusterVerb {
     parsed.arguments(0, 0);
     if (!parsed.has(FILE))
       throw CommandException.usage(FILE + " is required.");
-    Issuer wanted = read(parsed.value(FILE, ""), console);
+    Issuer desired = read(parsed.value(FILE, ""), console);
     return client -> {
-      Optional<Issuer> old = IssuerCalls.find(client, wanted.tenant(), wanted.name());
+      Optional<Issuer> old = IssuerCalls.find(client, desired.tenant(), desired.name());
       IssuerWriter writer = new IssuerWriter(client, parsed, console);
       if (old.isPresent()) {
-        writer.replace(old.get(), wanted);
+        writer.replace(old.get(), desired);
       } else {
-        writer.create(wanted, "");
+        writer.create(desired, "");
       }
       return ExitCode.OK;
     };
@@ -59,12 +59,12 @@ final class IssuerApply extends ClusterVerb {
   private static Issuer read(String file, Console console) throws CommandException {
     List<YamlFile.Mapping> documents = YamlFile.mappings(file, TextFile.read(file, console), "an issuer");
     if (documents.size() > 1)
-      throw CommandException.usage(documents.get(1).place() + ": the file contains more than one issuer, but "
+      throw CommandException.usage(documents.get(1).location() + ": the file contains more than one issuer, but "
           + "this command applies only one; put each issuer in a separate file.");
     try {
       return Codecs.of(Issuer.class).decode(Renderer.json(documents.getFirst().fields()));
     } catch (BadMessageException e) {
-      throw CommandException.usage(documents.getFirst().place() + ": " + e.getMessage() + ".");
+      throw CommandException.usage(documents.getFirst().location() + ": " + e.getMessage() + ".");
     }
   }
 }

@@ -59,11 +59,11 @@ final class IssuerCreate extends ClusterVerb {
       List<IssuerRole> roles = spiffeId.isEmpty()
           ? List.of()
           : List.of(new IssuerRole(IssuerRole.DEFAULT, spiffeId, Map.of(), "", 0, 0, 0));
-      Issuer wanted = flags
+      Issuer desired = flags
           .apply(new Issuer(name, tenant, url, List.of(), url, "", "", "", Map.of(), "", "", List.of(), roles, 0));
       if (preset != null)
-        preset.requireNamespace(tenant, wanted.boundClaims());
-      new IssuerWriter(client, parsed, console).create(wanted, roles.isEmpty()
+        preset.requireNamespace(tenant, desired.boundClaims());
+      new IssuerWriter(client, parsed, console).create(desired, roles.isEmpty()
           ? "Nobody can log in until you add a role with 'spike auth role put'."
           : "Role 'default' logs callers in as " + spiffeId);
       return ExitCode.OK;

@@ -29,7 +29,7 @@ final class IssuerDelete extends ClusterVerb {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
       Issuer issuer = IssuerCalls.get(client, IssuerFlags.tenant(parsed), name);
-      if (Confirmation.given(parsed, console, "Delete issuer '" + name + "' and revoke all its tokens?")) {
+      if (Confirmation.confirm(parsed, console, "Delete issuer '" + name + "' and revoke all its tokens?")) {
         client.call(AuthEndpoints.DELETE_ISSUER, new IssuerRequest(issuer.tenant(), name));
         console.out().println("Issuer '" + name + "' deleted.");
       }

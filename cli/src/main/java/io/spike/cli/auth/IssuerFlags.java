@@ -75,8 +75,8 @@ final class IssuerFlags {
 
   /** Reads the flags and their files. The result replaces the fields of an issuer for which a flag was given. */
   static UnaryOperator<Issuer> changes(Parsed parsed, Console console) throws CommandException {
-    parsed.refuseTogether(KEYS, DISCOVERY_URL, JWKS_URL);
-    parsed.refuseTogether(JWKS_URL, DISCOVERY_URL);
+    parsed.rejectTogether(KEYS, DISCOVERY_URL, JWKS_URL);
+    parsed.rejectTogether(JWKS_URL, DISCOVERY_URL);
     boolean newSource = parsed.has(KEYS) || parsed.has(DISCOVERY_URL) || parsed.has(JWKS_URL);
     String keys = file(parsed, KEYS, console);
     String authorities = file(parsed, CA_FILE, console);

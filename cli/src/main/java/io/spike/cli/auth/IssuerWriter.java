@@ -36,33 +36,33 @@ record IssuerWriter(SpikeClient client, Parsed parsed, Console console) {
   }
 
   /** @param next a sentence that follows the confirmation; may be empty */
-  void create(Issuer wanted, String next) throws CommandException {
-    IssuersAnswer response = send(wanted, 0);
-    console.out().println("Issuer '" + wanted.name()
+  void create(Issuer desired, String next) throws CommandException {
+    IssuersAnswer response = send(desired, 0);
+    console.out().println("Issuer '" + desired.name()
         + (isDryRun() ? "' would be created (dry run)." : ("' created. " + next).strip()));
     IssuerCalls.printWarnings(console, response);
   }
 
   /** Names the conditions that the change removes, and asks on a terminal. Scripts are not interrupted. */
-  void replace(Issuer old, Issuer wanted) throws CommandException {
-    List<String> removed = RemovedConditions.between(old, wanted);
+  void replace(Issuer old, Issuer desired) throws CommandException {
+    List<String> removed = RemovedConditions.between(old, desired);
     if (!removed.isEmpty()) {
       console.notice("this change removes:");
       removed.forEach(condition -> console.err().println("  " + condition));
-      if (!isDryRun() && console.isInteractive() && !Confirmation.given(parsed, console, "Continue?"))
+      if (!isDryRun() && console.isInteractive() && !Confirmation.confirm(parsed, console, "Continue?"))
         return;
     }
-    replaceConfirmed(old, wanted);
+    replaceConfirmed(old, desired);
   }
 
   /** Replaces {@code old}, and says which tokens that revoked. */
-  void replaceConfirmed(Issuer old, Issuer wanted) throws CommandException {
-    IssuersAnswer response = send(wanted, old.version());
-    Issuer now = response.issuers().getFirst();
+  void replaceConfirmed(Issuer old, Issuer desired) throws CommandException {
+    IssuersAnswer response = send(desired, old.version());
+    Issuer updated = response.issuers().getFirst();
     String outcome = isDryRun() ? "would be updated (dry run)" : "updated";
-    console.out().println("Issuer '" + now.name() + "' " + (now.equals(old) ? "is unchanged" : outcome) + ".");
+    console.out().println("Issuer '" + updated.name() + "' " + (updated.equals(old) ? "is unchanged" : outcome) + ".");
     List<String> revoked = old.roles().stream()
-        .filter(was -> now.roles().stream().noneMatch(role -> role.id() == was.id())).map(IssuerRole::name).toList();
+        .filter(oldRole -> updated.roles().stream().noneMatch(role -> role.id() == oldRole.id())).map(IssuerRole::name).toList();
     if (!revoked.isEmpty())
       console.out().println("Existing tokens of these roles " + (isDryRun() ? "would no longer be" : "are no longer")
           + " valid: " + String.join(", ", revoked));
@@ -70,17 +70,17 @@ record IssuerWriter(SpikeClient client, Parsed parsed, Console console) {
   }
 
   /** @param expected the version to replace, 0 to create the issuer */
-  private IssuersAnswer send(Issuer wanted, long expected) throws CommandException {
+  private IssuersAnswer send(Issuer desired, long expected) throws CommandException {
     try {
       return client.call(isDryRun() ? AuthEndpoints.CHECK_ISSUER : AuthEndpoints.PUT_ISSUER,
-          new PutIssuerRequest(wanted, OptionalLong.of(expected)));
+          new PutIssuerRequest(desired, OptionalLong.of(expected)));
     } catch (SpikeException e) {
       if (e.kind() == SpikeException.Kind.NOT_FOUND)
         throw new CommandException(ExitCode.NOT_FOUND,
             "the issuer's tenant does not exist; create it with 'spike tenant create'.");
       if (e.currentVersion().isEmpty())
         throw e;
-      throw new CommandException(ExitCode.CONFLICT, "issuer '" + wanted.name() + "' " + (expected == 0
+      throw new CommandException(ExitCode.CONFLICT, "issuer '" + desired.name() + "' " + (expected == 0
           ? "already exists; change it with 'spike auth issuer update'."
           : "was changed by someone else just now; run the command again."));
     }

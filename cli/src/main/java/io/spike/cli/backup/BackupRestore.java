@@ -39,7 +39,7 @@ public final class BackupRestore extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return true;
   }
 
@@ -53,7 +53,7 @@ public final class BackupRestore extends ClusterVerb {
           .usage("this backup is not signed; if you trust its source, add " + UNSIGNED + ".");
     }
     return client -> {
-      Backup restored = to == null ? send(client, name, console) : sendEarlier(client, name, backup, to, console);
+      Backup restored = to == null ? send(client, name, console) : sendTruncated(client, name, backup, to, console);
       console.out()
           .print("The cluster is restored to position " + (to == null ? backup.position().toString() : to.toString())
               + ". Recovery shards needed to unseal it: " + BackupText.shards(backup.cluster())
@@ -74,11 +74,11 @@ public final class BackupRestore extends ClusterVerb {
   }
 
   private static Backup send(SpikeClient client, String name, Console console) throws CommandException {
-    return BackupText.read(name, console, "restoring", (_, part) -> client.backups().restore(part));
+    return BackupText.read(name, console, "restoring", (_, chunk) -> client.backups().restore(chunk));
   }
 
   /** Builds it next to the backup, where there is room. */
-  private static Backup sendEarlier(SpikeClient client, String name, Backup backup, Position to, Console console)
+  private static Backup sendTruncated(SpikeClient client, String name, Backup backup, Position to, Console console)
       throws CommandException {
     if (!backup.cluster().keeps(to.epoch(), to.sequence())) {
       throw CommandException
@@ -90,7 +90,7 @@ public final class BackupRestore extends ClusterVerb {
       Files.createDirectory(scratch);
       Path earlier = scratch.resolve("earlier");
       try (Progress _ = Progress.start(console, "replaying the backup up to " + to)) {
-        EarlierBackup.write(file, to.sequence(), scratch, earlier);
+        TruncatedBackup.write(file, to.sequence(), scratch, earlier);
       }
       return send(client, earlier.toString(), console);
     } catch (IllegalArgumentException e) {

@@ -3,7 +3,7 @@ package io.spike.cli.backup;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -30,7 +30,7 @@ public final class BackupSave extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
-      try (Target file = Target.of(name, console); Progress progress = Progress.start(console, "saving the backup")) {
+      try (OutputTarget file = OutputTarget.of(name, console); Progress progress = Progress.start(console, "saving the backup")) {
         client.backups().save(progress.counting(file));
         file.finish();
       } catch (IOException e) {

@@ -2,7 +2,7 @@ package io.spike.cli.backup;
 
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -39,7 +39,7 @@ public final class RaftRecover implements Verb {
     if (data.isEmpty())
       throw CommandException.usage("specify the node's data directory with " + DATA + ".");
     SurvivingLog log;
-    try (Target file = Target.of(name, console)) {
+    try (OutputTarget file = OutputTarget.of(name, console)) {
       log = write(console.directory().resolve(data), file);
       file.finish();
     } catch (IOException e) {

@@ -21,7 +21,7 @@ public final class CipherDecrypt extends ClusterVerb {
   private static final String VERSION = "--version";
   private static final String NONCE = "--nonce";
   private static final String CIPHERTEXT = "--ciphertext";
-  private static final int LARGEST_BYTE = 255;
+  private static final int MAX_VERSION = 255;
 
   public CipherDecrypt() {
     super(false);
@@ -44,23 +44,23 @@ public final class CipherDecrypt extends ClusterVerb {
     parsed.arguments(0, 0);
     if (!parsed.has(VERSION) && !parsed.has(NONCE) && !parsed.has(CIPHERTEXT)) {
       Upload blob = CipherFiles.source(parsed, console);
-      return client -> CipherFiles.pass(blob, parsed, console, client::decrypt);
+      return client -> CipherFiles.process(blob, parsed, console, client::decrypt);
     }
-    parsed.refuseTogether(CipherFiles.FILE, VERSION, NONCE, CIPHERTEXT);
+    parsed.rejectTogether(CipherFiles.FILE, VERSION, NONCE, CIPHERTEXT);
     DecryptRequest request = new DecryptRequest(version(parsed), CipherArguments.base64(parsed, NONCE),
         CipherArguments.base64(parsed, CIPHERTEXT), CipherArguments.algorithm(parsed));
-    return client -> finish(parsed, console, decrypted(client, request));
+    return client -> finish(parsed, console, decrypt(client, request));
   }
 
   private static int version(Parsed parsed) throws CommandException {
     String text = parsed.value(VERSION, String.valueOf(CipherFormat.VERSION));
-    if (text.matches("[0-9]{1,3}") && Integer.parseInt(text) <= LARGEST_BYTE)
+    if (text.matches("[0-9]{1,3}") && Integer.parseInt(text) <= MAX_VERSION)
       return Integer.parseInt(text);
     throw CommandException.usage(VERSION + ": '" + text + "' is not a number from 0 to 255.");
   }
 
   /** In this mode SPIKE responds 500 to a ciphertext that does not decrypt, which is not a server failure. */
-  private static byte[] decrypted(SpikeClient client, DecryptRequest request) throws CommandException {
+  private static byte[] decrypt(SpikeClient client, DecryptRequest request) throws CommandException {
     try {
       return client.decrypt(request);
     } catch (SpikeException e) {

@@ -37,9 +37,9 @@ public final class CipherEncrypt extends ClusterVerb {
     String algorithm = CipherArguments.algorithm(parsed);
     if (!parsed.has(PLAINTEXT)) {
       Upload plaintext = CipherFiles.source(parsed, console);
-      return client -> CipherFiles.pass(plaintext, parsed, console, client::encrypt);
+      return client -> CipherFiles.process(plaintext, parsed, console, client::encrypt);
     }
-    parsed.refuseTogether(CipherFiles.FILE, PLAINTEXT);
+    parsed.rejectTogether(CipherFiles.FILE, PLAINTEXT);
     if (console.environmentIsTrue("SPIKE_NO_ARGV_SECRETS")) {
       throw CommandException.usage(PLAINTEXT + " is on the command line, which SPIKE_NO_ARGV_SECRETS=true forbids; use "
           + CipherFiles.FILE + " or standard input.");
@@ -53,11 +53,11 @@ public final class CipherEncrypt extends ClusterVerb {
   }
 
   /** SPIKE prints only the ciphertext, which cannot be decrypted. We print the full blob in both modes. */
-  private static byte[] blob(EncryptAnswer answer) {
+  private static byte[] blob(EncryptAnswer response) {
     ByteArrayOutputStream blob = new ByteArrayOutputStream();
-    blob.write(answer.version());
-    blob.writeBytes(Objects.requireNonNull(answer.nonce()));
-    blob.writeBytes(Objects.requireNonNull(answer.ciphertext()));
+    blob.write(response.version());
+    blob.writeBytes(Objects.requireNonNull(response.nonce()));
+    blob.writeBytes(Objects.requireNonNull(response.ciphertext()));
     return blob.toByteArray();
   }
 }

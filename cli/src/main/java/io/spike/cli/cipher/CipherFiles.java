@@ -4,7 +4,7 @@ import io.spike.api.CipherFormat;
 import io.spike.api.Limits;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -27,11 +27,11 @@ final class CipherFiles {
   static final String FILE = "--file";
   static final String OUT = "--out";
 
-  private static final long MAX = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
+  private static final long MAX_INPUT_BYTES = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
   /** Piped input up to this size is buffered, so that the request can be retried on another node. */
-  private static final int KEPT = 1024 * 1024;
+  private static final int MAX_BUFFERED_BYTES = 1024 * 1024;
   /** Inputs up to this size are sent too quickly for a progress line. */
-  private static final int QUICK_BYTES = 256 * 1024;
+  private static final int PROGRESS_THRESHOLD_BYTES = 256 * 1024;
 
   private CipherFiles() {}
 
@@ -42,8 +42,8 @@ final class CipherFiles {
 
   /** Does the work of a command. */
   @FunctionalInterface
-  interface Work {
-    void pass(Upload upload, OutputStream answer) throws IOException;
+  interface Transform {
+    void apply(Upload upload, OutputStream output) throws IOException;
   }
 
   static Upload source(Parsed parsed, Console console) throws CommandException {
@@ -55,7 +55,7 @@ final class CipherFiles {
       if (!Files.isRegularFile(file))
         return pipe(Files.newInputStream(file), "the file '" + name + "'", console);
       long length = Files.size(file);
-      if (length > MAX) {
+      if (length > MAX_INPUT_BYTES) {
         throw CommandException.usage(
             "the input is larger than the limit of " + Limits.MAX_CIPHER_BYTES + " bytes per request; split it.");
       }
@@ -69,13 +69,13 @@ final class CipherFiles {
 
   /** @param length -1 if unknown */
   private static InputStream withProgress(InputStream in, long length, Console console) {
-    return length >= 0 && length <= QUICK_BYTES ? in : Progress.start(console, "sending", "", length).counting(in);
+    return length >= 0 && length <= PROGRESS_THRESHOLD_BYTES ? in : Progress.start(console, "sending", "", length).counting(in);
   }
 
   private static Upload pipe(InputStream in, String name, Console console) throws CommandException {
     try {
-      byte[] start = in.readNBytes(KEPT + 1);
-      if (start.length <= KEPT)
+      byte[] start = in.readNBytes(MAX_BUFFERED_BYTES + 1);
+      if (start.length <= MAX_BUFFERED_BYTES)
         return new Upload(() -> withProgress(new ByteArrayInputStream(start), start.length, console), start.length,
             true);
       InputStream all = new SequenceInputStream(new ByteArrayInputStream(start), in);
@@ -86,9 +86,9 @@ final class CipherFiles {
   }
 
   /** Uploads the input and writes the response. Leaves no file on failure. */
-  static int pass(Upload upload, Parsed parsed, Console console, Work work) throws CommandException {
-    try (Target target = Target.of(parsed.value(OUT, ""), console)) {
-      work.pass(upload, target);
+  static int process(Upload upload, Parsed parsed, Console console, Transform transform) throws CommandException {
+    try (OutputTarget target = OutputTarget.of(parsed.value(OUT, ""), console)) {
+      transform.apply(upload, target);
       target.finish();
       return ExitCode.OK;
     } catch (IOException e) {
@@ -97,6 +97,6 @@ final class CipherFiles {
   }
 
   static int write(Parsed parsed, Console console, byte[] bytes) throws CommandException {
-    return pass(new Upload(InputStream::nullInputStream, 0, true), parsed, console, (_, answer) -> answer.write(bytes));
+    return process(new Upload(InputStream::nullInputStream, 0, true), parsed, console, (_, output) -> output.write(bytes));
   }
 }

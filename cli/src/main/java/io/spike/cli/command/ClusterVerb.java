@@ -39,7 +39,7 @@ public abstract class ClusterVerb implements Verb {
   }
 
   /** Whether the command may outlive its SVID, for example by running until interrupted. */
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return false;
   }
 
@@ -51,11 +51,11 @@ public abstract class ClusterVerb implements Verb {
   @Override
   public final int run(Parsed parsed, Console console) throws CommandException {
     GlobalOptions options = GlobalOptions.of(parsed, console);
-    CallOptions callOptions = options(parsed, atMoment(options.callOptions(), console));
+    CallOptions callOptions = options(parsed, withReplayAsOf(options.callOptions(), console));
     Call call = prepare(parsed, console);
     Connector connector = console.connector();
-    try (SpikeClient client = isLong(parsed)
-        ? connector.connectForLong(console, options)
+    try (SpikeClient client = isLongRunning(parsed)
+        ? connector.connectLongRunning(console, options)
         : connector.connect(console, options)) {
       return call.run(client.with(callOptions));
     } catch (SpikeException e) {
@@ -67,7 +67,7 @@ public abstract class ClusterVerb implements Verb {
    * Inside {@code spike audit replay}, every read is a point-in-time read. The server rejects those that it cannot
    * serve that way.
    */
-  private CallOptions atMoment(CallOptions options, Console console) throws CommandException {
+  private CallOptions withReplayAsOf(CallOptions options, Console console) throws CommandException {
     String moment = console.variable(ReadArguments.MOMENT);
     if (moment.isEmpty())
       return options;

@@ -10,7 +10,7 @@ import java.io.IOException;
 public final class Confirmation {
 
   private static final String YES = "--yes";
-  private static final int LONGEST_ANSWER = 100;
+  private static final int MAX_REPLY_LENGTH = 100;
 
   private Confirmation() {}
 
@@ -23,12 +23,12 @@ public final class Confirmation {
    *
    * @throws CommandException if there is no input, so that a script does not assume success
    */
-  public static boolean given(Parsed parsed, Console console, String question) throws CommandException {
+  public static boolean confirm(Parsed parsed, Console console, String prompt) throws CommandException {
     if (parsed.has(YES))
       return true;
-    console.out().print(question + " (y/N): ");
+    console.out().print(prompt + " (y/N): ");
     console.out().flush();
-    if (line(console).strip().equalsIgnoreCase("y"))
+    if (readLine(console).strip().equalsIgnoreCase("y"))
       return true;
     console.out().println("Operation canceled.");
     return false;
@@ -37,25 +37,25 @@ public final class Confirmation {
   /** Prints {@code warning}, and returns whether to proceed. Only a person is asked, so scripts never block. */
   public static boolean warn(Parsed parsed, Console console, String warning) throws CommandException {
     console.notice(warning);
-    return !console.isInteractive() || given(parsed, console, "Continue?");
+    return !console.isInteractive() || confirm(parsed, console, "Continue?");
   }
 
-  private static String line(Console console) throws CommandException {
+  private static String readLine(Console console) throws CommandException {
     StringBuilder line = new StringBuilder();
     try {
       int c = console.in().read();
       if (c < 0)
-        throw unanswered(console);
-      for (; c >= 0 && c != '\n' && line.length() < LONGEST_ANSWER; c = console.in().read()) {
+        throw noReplyError(console);
+      for (; c >= 0 && c != '\n' && line.length() < MAX_REPLY_LENGTH; c = console.in().read()) {
         line.append((char) c);
       }
     } catch (IOException _) {
-      throw unanswered(console);
+      throw noReplyError(console);
     }
     return line.toString();
   }
 
-  private static CommandException unanswered(Console console) {
+  private static CommandException noReplyError(Console console) {
     console.out().println();
     return CommandException
         .usage("nothing was changed: no confirmation on standard input; use " + YES + " to skip the prompt.");

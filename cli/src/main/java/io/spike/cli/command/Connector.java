@@ -10,7 +10,7 @@ public interface Connector {
   SpikeClient connect(Console console, GlobalOptions options) throws CommandException;
 
   /** Opens a client that follows SVID rotation, for a command that may outlive its SVID. */
-  default SpikeClient connectForLong(Console console, GlobalOptions options) throws CommandException {
+  default SpikeClient connectLongRunning(Console console, GlobalOptions options) throws CommandException {
     return connect(console, options);
   }
 }

@@ -79,13 +79,13 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
    *
    * @throws CommandException if echo cannot be disabled or the line is truncated
    */
-  public Optional<char[]> hidden(String prompt) throws CommandException {
-    if (!isTyped())
+  public Optional<char[]> readHidden(String prompt) throws CommandException {
+    if (!isStdinTerminal())
       return Optional.empty();
-    java.io.Console person = person()
+    java.io.Console device = systemConsole()
         .orElseThrow(() -> CommandException
             .usage("cannot hide terminal input; pipe the input in, or do not redirect standard output."));
-    char[] line = hidden(person, prompt);
+    char[] line = readHidden(device, prompt);
     return Optional.of(line == null ? new char[0] : line);
   }
 
@@ -95,12 +95,12 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
    *
    * @throws CommandException if the terminal truncated a line
    */
-  public Optional<byte[]> hiddenLines(String prompt) throws CommandException {
-    Optional<java.io.Console> person = isTyped() ? person() : Optional.empty();
-    if (person.isEmpty())
+  public Optional<byte[]> readHiddenLines(String prompt) throws CommandException {
+    Optional<java.io.Console> device = isStdinTerminal() ? systemConsole() : Optional.empty();
+    if (device.isEmpty())
       return Optional.empty();
     byte[] all = new byte[0];
-    for (char[] line; (line = hidden(person.get(), all.length == 0 ? prompt : "")) != null;) {
+    for (char[] line; (line = readHidden(device.get(), all.length == 0 ? prompt : "")) != null;) {
       byte[] bytes = Utf8.encode(line, 0, line.length);
       byte[] longer = Arrays.copyOf(all, all.length + bytes.length + 1);
       System.arraycopy(bytes, 0, longer, all.length, bytes.length);
@@ -113,12 +113,12 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
     return Optional.of(all);
   }
 
-  private static Optional<java.io.Console> person() {
+  private static Optional<java.io.Console> systemConsole() {
     return Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal);
   }
 
-  private static char @Nullable [] hidden(java.io.Console person, String prompt) throws CommandException {
-    char[] line = person.readPassword("%s", Printable.line(prompt));
+  private static char @Nullable [] readHidden(java.io.Console device, String prompt) throws CommandException {
+    char[] line = device.readPassword("%s", Printable.line(prompt));
     if (line == null || line.length < TERMINAL_LINE / MAX_UTF8)
       return line;
     byte[] bytes = Utf8.encode(line, 0, line.length);
@@ -130,13 +130,13 @@ public record Console(InputStream in, PrintStream out, PrintStream err, Map<Stri
         .usage("the terminal truncates lines at " + TERMINAL_LINE + " bytes; read the input from a file or a pipe.");
   }
 
-  public boolean isTyped() {
+  public boolean isStdinTerminal() {
     return in == System.in && isTerminal(0);
   }
 
   /** Whether a person can answer a prompt: standard error is a terminal, and standard input is not redirected. */
   public boolean isInteractive() {
-    return terminal && (in != System.in || isTyped());
+    return terminal && (in != System.in || isStdinTerminal());
   }
 
   /** Flushes standard output; throws if the reader has gone, as with {@code | head}. */

@@ -55,11 +55,11 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
         .with(Flag.value("NAME", "use this context instead of the current one (env: SPIKE_CONTEXT)", CONTEXT));
   }
 
-  /** Declares only {@code --timeout}; {@code otherwise} is the default shown in help. */
-  public static Command addTimeout(Command command, String otherwise) {
+  /** Declares only {@code --timeout}; {@code defaultValue} is the default shown in help. */
+  public static Command addTimeout(Command command, String defaultValue) {
     return command
         .with(Flag
-            .value("TIME", "timeout including retries, such as 500ms, 10s or 1m (default: " + otherwise + ")", TIMEOUT)
+            .value("TIME", "timeout including retries, such as 500ms, 10s or 1m (default: " + defaultValue + ")", TIMEOUT)
             .orEmpty());
   }
 
@@ -73,9 +73,9 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
     if (error != null)
       throw CommandException.usage(REQUEST_ID + ": " + error + ".");
     String zone = console.variable(ZONE_VARIABLE);
-    String noZone = Validation.zone(zone);
-    if (noZone != null)
-      throw CommandException.usage(ZONE_VARIABLE + " is '" + zone + "', which " + noZone + ".");
+    String zoneError = Validation.zone(zone);
+    if (zoneError != null)
+      throw CommandException.usage(ZONE_VARIABLE + " is '" + zone + "', which " + zoneError + ".");
     return new GlobalOptions(addresses,
         timeout.isEmpty() ? DEFAULT_TIMEOUT : duration(given ? TIMEOUT : TIMEOUT_VARIABLE, timeout), requestId,
         zone, parsed.value(CONTEXT, ""));

@@ -60,7 +60,7 @@ public final class Moment {
   }
 
   /** Parses a flag's value as a timestamp, the start of a date in UTC, or a time after {@code now} such as {@code 90d}. */
-  public static Instant ahead(String flag, String text, Instant now) throws CommandException {
+  public static Instant parseFuture(String flag, String text, Instant now) throws CommandException {
     Matcher duration = DURATION.matcher(text);
     Instant instant;
     try {

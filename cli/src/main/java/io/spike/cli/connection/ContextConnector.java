@@ -23,10 +23,10 @@ public final class ContextConnector implements Connector {
   }
 
   @Override
-  public SpikeClient connectForLong(Console console, GlobalOptions options) throws CommandException {
+  public SpikeClient connectLongRunning(Console console, GlobalOptions options) throws CommandException {
     ActiveContext active = active(console, options);
     if (!active.usesToken())
-      return svid.connectForLong(active.console(), options);
+      return svid.connectLongRunning(active.console(), options);
     TokenConnection connection = TokenConnection.of(active, options.addresses());
     return SpikeClient.open(connection.settings(active.token(connection.addresses())));
   }

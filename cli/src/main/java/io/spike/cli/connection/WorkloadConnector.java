@@ -22,13 +22,13 @@ final class WorkloadConnector implements Connector {
 
   @Override
   public SpikeClient connect(Console console, GlobalOptions options) throws CommandException {
-    ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
+    ConnectionConfig config = ConnectionConfig.of(console, options.addresses());
     try {
-      Identity identity = identity(around.svid(), options.timeout(), around.roles());
-      for (String warning : around.svid().permissionWarnings()) {
+      Identity identity = identity(config.svid(), options.timeout(), config.roles());
+      for (String warning : config.svid().permissionWarnings()) {
         console.notice(warning);
       }
-      return SpikeClient.open(ClientSettings.of(around.addresses(), identity, new IsNexus(around.roles()))
+      return SpikeClient.open(ClientSettings.of(config.addresses(), identity, new IsNexus(config.roles()))
           .withZone(options.zone()));
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
@@ -36,14 +36,14 @@ final class WorkloadConnector implements Connector {
   }
 
   @Override
-  public SpikeClient connectForLong(Console console, GlobalOptions options) throws CommandException {
-    ConnectionConfig around = ConnectionConfig.of(console, options.addresses());
+  public SpikeClient connectLongRunning(Console console, GlobalOptions options) throws CommandException {
+    ConnectionConfig config = ConnectionConfig.of(console, options.addresses());
     try {
-      SpiffeId chosen = identity(around.svid(), options.timeout(), around.roles()).id();
+      SpiffeId chosen = identity(config.svid(), options.timeout(), config.roles()).id();
       // Stays open until the process exits.
-      SvidSource source = around.svid().open(options.timeout(), chosen::equals);
-      return SpikeClient.open(ClientSettings.of(around.addresses().stream().map(URI::toString).toList(), source,
-          new IsNexus(around.roles())).withZone(options.zone()));
+      SvidSource source = config.svid().open(options.timeout(), chosen::equals);
+      return SpikeClient.open(ClientSettings.of(config.addresses().stream().map(URI::toString).toList(), source,
+          new IsNexus(config.roles())).withZone(options.zone()));
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
     }
@@ -54,13 +54,13 @@ final class WorkloadConnector implements Connector {
    * the server.
    */
   private static Identity identity(SvidConfig svid, Duration timeout, Roles roles) throws IdentityUnavailableException {
-    Preferred preferred = new Preferred(roles);
+    SuperuserPreference preferred = new SuperuserPreference(roles);
     try {
       return svid.fetch(timeout, preferred);
     } catch (IdentityUnavailableException e) {
-      if (!preferred.refusedOne)
+      if (!preferred.rejectedAny)
         throw e;
-      preferred.choosy = false;
+      preferred.superuserOnly = false;
       return svid.fetch(timeout, preferred);
     }
   }
@@ -73,21 +73,21 @@ final class WorkloadConnector implements Connector {
     }
   }
 
-  private static final class Preferred implements Predicate<SpiffeId> {
+  private static final class SuperuserPreference implements Predicate<SpiffeId> {
 
     private final Roles roles;
-    private boolean choosy = true;
-    private boolean refusedOne;
+    private boolean superuserOnly = true;
+    private boolean rejectedAny;
 
-    Preferred(Roles roles) {
+    SuperuserPreference(Roles roles) {
       this.roles = roles;
     }
 
     @Override
     public boolean test(SpiffeId id) {
-      if (!choosy || roles.isSuperuser(id))
+      if (!superuserOnly || roles.isSuperuser(id))
         return true;
-      refusedOne = true;
+      rejectedAny = true;
       return false;
     }
   }

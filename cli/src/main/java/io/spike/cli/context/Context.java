@@ -97,7 +97,7 @@ public record Context(String name, Map<Setting, String> settings) {
 
   /** Returns a copy with the settings given as flags. A new way to authenticate replaces the previous one. */
   public Context withFlags(Parsed parsed, Console console) throws CommandException {
-    parsed.refuseTogether(SOCKET.flag(), CA_BUNDLE.flag());
+    parsed.rejectTogether(SOCKET.flag(), CA_BUNDLE.flag());
     List<Setting> replaced = new ArrayList<>();
     if (parsed.has(ISSUER.flag()) || parsed.has(SOCKET.flag()))
       replaced.addAll(FILES);

@@ -47,8 +47,8 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
 
   /** The running cluster of {@code .spike} in {@code directory} or the nearest parent that has one; as {@link #running}. */
   public static Optional<DevFile> find(Path directory) throws IOException {
-    for (Path place = directory.toAbsolutePath(); place != null; place = place.getParent()) {
-      Optional<DevFile> found = running(place.resolve(DEFAULT_DIRECTORY));
+    for (Path ancestor = directory.toAbsolutePath(); ancestor != null; ancestor = ancestor.getParent()) {
+      Optional<DevFile> found = running(ancestor.resolve(DEFAULT_DIRECTORY));
       if (found.isPresent())
         return found;
     }
@@ -74,12 +74,12 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
     if (!found.isLive())
       return Optional.empty();
     // The directory's owner could replace the file at any time.
-    requireOwn(data, caller);
-    requireOwn(file, caller);
+    requireTrustedOwner(data, caller);
+    requireTrustedOwner(file, caller);
     return Optional.of(found);
   }
 
-  private static void requireOwn(Path file, int caller) throws IOException {
+  private static void requireTrustedOwner(Path file, int caller) throws IOException {
     int owner = user(file, LinkOption.NOFOLLOW_LINKS);
     if (owner != caller && owner != ROOT)
       throw new IOException(file + " belongs to " + Files.getOwner(file, LinkOption.NOFOLLOW_LINKS)
@@ -111,8 +111,8 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
 
   /** Replaces the file atomically. */
   public void write(Path file) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(fresh))) {
+    Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), Files.newOutputStream(temporary))) {
       out.writeStartObject();
       out.writeNumberProperty("pid", pid);
       out.writeStringProperty("socket", socket);
@@ -125,7 +125,7 @@ public record DevFile(long pid, String socket, List<String> addresses, String tr
       out.writeStringProperty("vault", vault);
       out.writeEndObject();
     }
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static DevFile read(JsonParser in) {

@@ -6,7 +6,7 @@ import io.spike.api.wire.BadMessageException;
 import io.spike.api.wire.JsonText;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.Console;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.io.TextFile;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.output.Renderer;
@@ -51,7 +51,7 @@ final class JsonFiles {
     try {
       Path target = Files.exists(file) ? file.toRealPath() : file;
       String text = new String(JsonText.indented(Renderer.json(document), 2), UTF_8) + "\n";
-      Target.writeAll(target.toString(), console, text.getBytes(UTF_8));
+      OutputTarget.writeAll(target.toString(), console, text.getBytes(UTF_8));
     } catch (IOException e) {
       throw CommandException.usage("the file '" + file + "' cannot be written: " + e.getMessage() + ".");
     }

@@ -18,7 +18,7 @@ public final class ChildProgram {
 
   private ChildProgram() {}
 
-  /** Returns the program's exit status. The parameters are those of {@link ProcessExec#become}. */
+  /** Returns the program's exit status. The parameters are those of {@link ProcessExec#exec}. */
   public static int run(List<String> command, Map<String, byte[]> set, Set<String> unset) throws CommandException {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().keySet().removeAll(unset);

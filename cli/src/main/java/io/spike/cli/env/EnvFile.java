@@ -79,8 +79,8 @@ public final class EnvFile {
     }
   }
 
-  private CommandException fault(int position, String reason) {
-    return TextFile.fault(name, text, position, reason);
+  private CommandException syntaxError(int position, String reason) {
+    return TextFile.syntaxError(name, text, position, reason);
   }
 
   private Map<String, String> parse() throws CommandException {
@@ -109,21 +109,21 @@ public final class EnvFile {
     }
     Matcher head = HEAD.matcher(text).region(at, lineEnd());
     if (!head.lookingAt())
-      throw fault(begin, "expected KEY=value");
+      throw syntaxError(begin, "expected KEY=value");
     String key = head.group(1);
     String invalid = Validation.keyName(key);
     if (invalid != null)
-      throw fault(begin, invalid);
+      throw syntaxError(begin, invalid);
     at = head.end();
     while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
       at++;
     }
     if (head.group().endsWith(":") && !isQuote(at) && !text.startsWith("`", at) && opensYamlStructure(begin))
-      throw fault(begin, "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or "
+      throw syntaxError(begin, "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or "
           + "quote the value");
     String value = text.startsWith("`", at) ? backticked() : isQuote(at) ? quoted() : unquoted(at > head.end());
     if (value.indexOf('\0') >= 0)
-      throw fault(begin, "the value contains a NUL character");
+      throw syntaxError(begin, "the value contains a NUL character");
     Integer before = lines.put(key, line);
     if (before != null && !value.equals(values.get(key)))
       notices.accept(name + ": line " + line + " overrides the value from line " + before + " for " + key);
@@ -169,9 +169,9 @@ public final class EnvFile {
     }
     value = value.strip();
     if (!value.isEmpty() && "“”‘’„".indexOf(value.charAt(0)) >= 0)
-      throw fault(begin, "the value starts with a typographic quote; use ' or \"");
+      throw syntaxError(begin, "the value starts with a typographic quote; use ' or \"");
     if (value.startsWith("-----BEGIN ") && !value.contains("-----END "))
-      throw fault(begin, "a multi-line value must be quoted");
+      throw syntaxError(begin, "a multi-line value must be quoted");
     return withReferences(value, begin);
   }
 
@@ -181,9 +181,9 @@ public final class EnvFile {
     StringBuilder value = new StringBuilder();
     while (isQuote(at)) {
       if (text.charAt(at++) == '\'') {
-        single(begin, value);
+        singleQuoted(begin, value);
       } else {
-        twofold(begin, value);
+        doubleQuoted(begin, value);
       }
       if (text.startsWith("\\'", at)) {
         value.append('\'');
@@ -198,7 +198,7 @@ public final class EnvFile {
     int begin = at;
     int end = text.indexOf('`', begin + 1);
     if (end < 0)
-      throw fault(begin, "missing closing quote");
+      throw syntaxError(begin, "missing closing quote");
     at = end + 1;
     return afterClosingQuote(text.substring(begin + 1, end));
   }
@@ -206,16 +206,16 @@ public final class EnvFile {
   private String afterClosingQuote(String value) throws CommandException {
     String rest = text.substring(at, lineEnd());
     if (!rest.matches("(?s);?\\s*(\\s#.*)?"))
-      throw fault(at, "unexpected text after the closing quote");
+      throw syntaxError(at, "unexpected text after the closing quote");
     at = lineEnd();
     return windows ? value.replace("\r\n", "\n") : value;
   }
 
-  private void single(int begin, StringBuilder value) throws CommandException {
+  private void singleQuoted(int begin, StringBuilder value) throws CommandException {
     while (true) {
       int quote = text.indexOf('\'', at);
       if (quote < 0)
-        throw fault(begin, "missing closing quote");
+        throw syntaxError(begin, "missing closing quote");
       value.append(text, at, quote);
       boolean escaped = quote > at && text.charAt(quote - 1) == '\\' && !endsAt(quote + 1);
       at = quote + 1;
@@ -231,34 +231,34 @@ public final class EnvFile {
         || text.charAt(position) == ';' || text.startsWith("\\'", position);
   }
 
-  private void twofold(int begin, StringBuilder value) throws CommandException {
-    StringBuilder part = new StringBuilder();
+  private void doubleQuoted(int begin, StringBuilder value) throws CommandException {
+    StringBuilder segment = new StringBuilder();
     for (; at < text.length() && text.charAt(at) != '"'; at++) {
       char c = text.charAt(at);
       char next = at + 1 < text.length() ? text.charAt(at + 1) : ' ';
       int escape = c == '\\' ? "nr\"\\`$".indexOf(next) : -1;
       if (escape < 0) {
-        part.append(c);
+        segment.append(c);
         continue;
       }
       at++;
       if (next == '$' || next == '`') {
-        value.append(withReferences(part.toString(), begin)).append(next);
-        part.setLength(0);
+        value.append(withReferences(segment.toString(), begin)).append(next);
+        segment.setLength(0);
       } else {
-        part.append("\n\r\"\\".charAt(escape));
+        segment.append("\n\r\"\\".charAt(escape));
       }
     }
     if (at == text.length())
-      throw fault(begin, "missing closing quote");
+      throw syntaxError(begin, "missing closing quote");
     at++;
-    value.append(withReferences(part.toString(), begin));
+    value.append(withReferences(segment.toString(), begin));
   }
 
   /** Expands {@code ${KEY}} from earlier lines. A bare {@code $KEY} is text, as in Node's and Python's dotenv: passwords contain it. */
   private String withReferences(String value, int position) throws CommandException {
     if (COMMAND.matcher(value).find())
-      throw fault(position, "command substitution is not supported" + SINGLE_QUOTES);
+      throw syntaxError(position, "command substitution is not supported" + SINGLE_QUOTES);
     Matcher reference = REFERENCE.matcher(value);
     StringBuilder result = new StringBuilder();
     while (reference.find()) {
@@ -273,7 +273,7 @@ public final class EnvFile {
       if (fallback.matches() && (known == null || (known.isEmpty() && !fallback.group(2).isEmpty())))
         known = fallback.group(3);
       if (known == null)
-        throw fault(position, "${...} refers to a key that no earlier line defines" + SINGLE_QUOTES);
+        throw syntaxError(position, "${...} refers to a key that no earlier line defines" + SINGLE_QUOTES);
       reference.appendReplacement(result, Matcher.quoteReplacement(known));
     }
     return reference.appendTail(result).toString();

@@ -33,7 +33,7 @@ public final class ProcessExec {
 
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
   private static final Path STATES = Path.of("/proc/self/fdinfo");
-  private static final int FIRST_BEHIND_STREAMS = 3;
+  private static final int FIRST_NON_STANDARD_FD = 3;
   private static final long O_CLOEXEC = 02000000;
   private static final int F_SETFD = 2;
   private static final int FD_CLOEXEC = 1;
@@ -49,7 +49,7 @@ public final class ProcessExec {
   /** Create this before opening any file: descriptors open now that are not the JVM's are passed to the program. */
   public ProcessExec() {
     inherited = new HashSet<>(open());
-    inherited.removeIf(ProcessExec::isOurs);
+    inherited.removeIf(ProcessExec::isOpenedByJvm);
   }
 
   /**
@@ -58,7 +58,7 @@ public final class ProcessExec {
    * @param set variables to set, with UTF-8 values
    * @param unset variables to remove
    */
-  public CommandException become(List<String> command, Map<String, byte[]> set, Set<String> unset) {
+  public CommandException exec(List<String> command, Map<String, byte[]> set, Set<String> unset) {
     Linker linker = Linker.nativeLinker();
     MemoryLayout states = Linker.Option.captureStateLayout();
     FunctionDescriptor name = FunctionDescriptor.of(JAVA_INT, ADDRESS);
@@ -123,7 +123,7 @@ public final class ProcessExec {
     Set<Integer> open = new HashSet<>();
     try (Stream<Path> files = Files.list(OPEN_FILES)) {
       files.map(file -> Integer.parseInt(file.getFileName().toString()))
-          .filter(descriptor -> descriptor >= FIRST_BEHIND_STREAMS).forEach(open::add);
+          .filter(descriptor -> descriptor >= FIRST_NON_STANDARD_FD).forEach(open::add);
     } catch (IOException e) {
       throw new IllegalStateException("the open files of this process cannot be listed", e);
     }
@@ -131,7 +131,7 @@ public final class ProcessExec {
   }
 
   /** Whether the descriptor is close-on-exec or one of the JVM's own files. */
-  private static boolean isOurs(int descriptor) {
+  private static boolean isOpenedByJvm(int descriptor) {
     try {
       String target = Files.readSymbolicLink(OPEN_FILES.resolve(Integer.toString(descriptor))).toString();
       String flags = Files.readString(STATES.resolve(Integer.toString(descriptor)), StandardCharsets.US_ASCII).lines()

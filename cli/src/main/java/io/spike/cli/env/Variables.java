@@ -26,7 +26,7 @@ public final class Variables implements AutoCloseable {
   private static final int DOCKER_LINE = 64 * 1024;
 
   /** Linux's limit, including the name, '=' and NUL. */
-  private static final int LONGEST_VARIABLE = 128 * 1024;
+  private static final int MAX_VARIABLE_BYTES = 128 * 1024;
 
   private record Variable(String path, String key, byte[] value) {}
 
@@ -61,7 +61,7 @@ public final class Variables implements AutoCloseable {
       return;
     for (byte b : value) {
       if (b == 0)
-        throw refused(path, key, "contains a NUL character, which is not allowed in an environment variable");
+        throw invalidValue(path, key, "contains a NUL character, which is not allowed in an environment variable");
     }
     String name = renamed ? renamed(key) : key;
     if (!NAME.matcher(name).matches())
@@ -76,7 +76,7 @@ public final class Variables implements AutoCloseable {
     console.notice(name + " from " + path + " overrides the value from " + before.path);
   }
 
-  private static CommandException refused(String path, String key, String reason) {
+  private static CommandException invalidValue(String path, String key, String reason) {
     return CommandException.usage("the value of '" + key + "' in " + path + " " + reason + ".");
   }
 
@@ -90,8 +90,8 @@ public final class Variables implements AutoCloseable {
     SortedMap<String, byte[]> all = new TreeMap<>();
     for (var entry : byName.entrySet()) {
       Variable variable = entry.getValue();
-      if (entry.getKey().length() + variable.value.length + 2 > LONGEST_VARIABLE)
-        throw refused(variable.path, variable.key, "exceeds the limit of " + LONGEST_VARIABLE
+      if (entry.getKey().length() + variable.value.length + 2 > MAX_VARIABLE_BYTES)
+        throw invalidValue(variable.path, variable.key, "exceeds the limit of " + MAX_VARIABLE_BYTES
             + " bytes for an environment variable; write it to a file with 'spike secret get -o FILE'");
       all.put(entry.getKey(), variable.value);
     }
@@ -116,7 +116,7 @@ public final class Variables implements AutoCloseable {
       Variable variable = entry.getValue();
       String written = DotenvValue.of(new String(variable.value, StandardCharsets.UTF_8))
           .orElseThrow(
-              () -> refused(variable.path, variable.key,
+              () -> invalidValue(variable.path, variable.key,
                   "has quotes, backslashes or dollar signs that dotenv libraries parse differently; use 'spike "
                       + "run', -f json or -f env"));
       text.append(entry.getKey()).append('=').append(written).append('\n');
@@ -131,14 +131,14 @@ public final class Variables implements AutoCloseable {
       byte[] value = variable.value;
       for (byte b : value) {
         if (b == '\n')
-          throw refused(variable.path, variable.key,
+          throw invalidValue(variable.path, variable.key,
               "has multiple lines, which Docker env files do not support; use -f env with a shell");
       }
       if (value.length > 0 && value[value.length - 1] == '\r')
-        throw refused(variable.path, variable.key,
+        throw invalidValue(variable.path, variable.key,
             "ends with a carriage return, which Docker strips; use -f env with a shell");
       if (entry.getKey().length() + 1 + value.length >= DOCKER_LINE)
-        throw refused(variable.path, variable.key,
+        throw invalidValue(variable.path, variable.key,
             "exceeds the line limit of " + DOCKER_LINE + " bytes for Docker env files; -f env has no limit");
     }
     return lines(ByteArrayOutputStream::write, "");

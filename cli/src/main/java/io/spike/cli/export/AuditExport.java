@@ -19,7 +19,7 @@ public final class AuditExport extends ClusterVerb {
   private static final String STATE = "--state";
   private static final String ONCE = "--once";
   /** With the backoff, about half a minute: a scheduled job must end. */
-  private static final int ATTEMPTS_OF_ONE_RUN = 6;
+  private static final int MAX_ATTEMPTS_WITH_ONCE = 6;
 
   public AuditExport() {
     super(false);
@@ -42,7 +42,7 @@ public final class AuditExport extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return true;
   }
 
@@ -55,13 +55,13 @@ public final class AuditExport extends ClusterVerb {
     Path state = console.directory().resolve(parsed.value(STATE, ""));
     boolean once = parsed.has(ONCE);
     Sink sink = new RetryingSink(new SinkOptions(parsed, console).sink(name),
-        once ? ATTEMPTS_OF_ONE_RUN : Long.MAX_VALUE, Duration.ofSeconds(1), console::notice);
-    Cursor reached = reached(state, parsed);
+        once ? MAX_ATTEMPTS_WITH_ONCE : Long.MAX_VALUE, Duration.ofSeconds(1), console::notice);
+    Cursor start = readCursor(state, parsed);
     return client -> {
       try (sink) {
         Follower follower = new Follower(client, sink, console::notice, cursor -> cursor.write(state));
-        if (reached != null)
-          follower.resume(reached);
+        if (start != null)
+          follower.resume(start);
         follower.run(once);
         return ExitCode.OK;
       } catch (IOException e) {
@@ -71,7 +71,7 @@ public final class AuditExport extends ClusterVerb {
     };
   }
 
-  private static @Nullable Cursor reached(Path state, Parsed parsed) throws CommandException {
+  private static @Nullable Cursor readCursor(Path state, Parsed parsed) throws CommandException {
     try {
       if (Files.exists(state))
         return Cursor.read(state);

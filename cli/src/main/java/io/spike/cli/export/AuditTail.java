@@ -31,7 +31,7 @@ public final class AuditTail extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return true;
   }
 
@@ -66,7 +66,7 @@ public final class AuditTail extends ClusterVerb {
   private record Printer(PrintStream out) implements Sink {
 
     @Override
-    public void take(List<LogEntry> entries) {
+    public void send(List<LogEntry> entries) {
       for (LogEntry entry : entries) {
         byte[] line = LogCodecs.line(entry);
         out.write(line, 0, line.length);

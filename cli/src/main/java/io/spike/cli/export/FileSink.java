@@ -16,35 +16,35 @@ import java.util.List;
 final class FileSink implements Sink {
 
   private final Path file;
-  private final long longest;
-  private final int kept;
+  private final long maxBytes;
+  private final int maxRotatedFiles;
 
   /**
    * Creates {@code file} if needed.
    *
-   * @param longest size in bytes that triggers rotation
-   * @param kept number of rotated files to keep
+   * @param maxBytes size in bytes that triggers rotation
+   * @param maxRotatedFiles number of rotated files to keep
    */
-  FileSink(Path file, long longest, int kept) {
+  FileSink(Path file, long maxBytes, int maxRotatedFiles) {
     this.file = file;
-    this.longest = longest;
-    this.kept = kept;
+    this.maxBytes = maxBytes;
+    this.maxRotatedFiles = maxRotatedFiles;
   }
 
   @Override
-  public void take(List<LogEntry> entries) throws IOException {
+  public void send(List<LogEntry> entries) throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (LogEntry entry : entries) {
       all.writeBytes(LogCodecs.line(entry));
       all.write('\n');
     }
     long size = Files.exists(file) ? Files.size(file) : 0;
-    if (size > 0 && size + all.size() > longest)
+    if (size > 0 && size + all.size() > maxBytes)
       rotate();
-    boolean cutOff = isCutOff();
+    boolean endsMidLine = endsMidLine();
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
         StandardOpenOption.APPEND)) {
-      if (cutOff)
+      if (endsMidLine)
         channel.write(ByteBuffer.wrap(new byte[]{'\n'}));
       ByteBuffer bytes = ByteBuffer.wrap(all.toByteArray());
       while (bytes.hasRemaining()) {
@@ -55,7 +55,7 @@ final class FileSink implements Sink {
   }
 
   /** Whether the last line is unterminated, as after a full disk. */
-  private boolean isCutOff() throws IOException {
+  private boolean endsMidLine() throws IOException {
     if (!Files.exists(file))
       return false;
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -65,12 +65,12 @@ final class FileSink implements Sink {
   }
 
   private void rotate() throws IOException {
-    Files.deleteIfExists(numbered(kept));
-    for (int number = kept - 1; number >= 1; number--) {
+    Files.deleteIfExists(numbered(maxRotatedFiles));
+    for (int number = maxRotatedFiles - 1; number >= 1; number--) {
       if (Files.exists(numbered(number)))
         Files.move(numbered(number), numbered(number + 1), StandardCopyOption.REPLACE_EXISTING);
     }
-    if (kept > 0) {
+    if (maxRotatedFiles > 0) {
       Files.move(file, numbered(1), StandardCopyOption.REPLACE_EXISTING);
     } else {
       Files.delete(file);

@@ -39,7 +39,7 @@ final class Follower {
   private long nextProbe = System.nanoTime();
   private boolean started;
   /** Whether the sink's entries are known to match this log. */
-  private boolean sure;
+  private boolean positionVerified;
 
   /** Saves the sink's position. */
   interface Progress {
@@ -101,7 +101,7 @@ final class Follower {
       return atEnd && !backlog.isCatchingUp();
     } catch (SpikeException e) {
       // The cluster may be restored from a backup during an outage.
-      sure = false;
+      positionVerified = false;
       if ((e.kind() != SpikeException.Kind.NOT_READY && e.kind() != SpikeException.Kind.UNAVAILABLE) || !started)
         throw e;
       notices.accept("the log is unavailable, retrying: " + e.getMessage());
@@ -111,12 +111,12 @@ final class Follower {
   }
 
   private boolean sendNewEntries() throws IOException, CommandException, InterruptedException {
-    if (!sure && last != null)
-      next = Math.min(next, behind(last));
+    if (!positionVerified && last != null)
+      next = Math.min(next, resumeSequenceAfter(last));
     backlog.settle(next);
     LogAnswer page = client.log(next, 0, "");
     started = true;
-    sure = true;
+    positionVerified = true;
     deliver(backlog.admit(page.entries()));
     if (!page.entries().isEmpty())
       last = page.entries().getLast().position();
@@ -141,7 +141,7 @@ final class Follower {
 
   private void deliver(List<LogEntry> entries) throws IOException, InterruptedException {
     if (!entries.isEmpty())
-      sink.take(entries);
+      sink.send(entries);
     entries.forEach(omissions::sent);
   }
 
@@ -156,13 +156,13 @@ final class Follower {
    * The first sequence missing from a sink that has everything up to {@code last}. After a restore, new entries replace
    * those that were not in the backup.
    */
-  private long behind(Position last) {
-    if (last.sequence() == 0 || isKept(last))
+  private long resumeSequenceAfter(Position last) {
+    if (last.sequence() == 0 || isInLog(last))
       return last.sequence() + 1;
     long kept = 0;
     for (long lost = last.sequence(); lost - kept > 1;) {
       long middle = kept + (lost - kept) / 2;
-      if (isKept(new Position(last.epoch(), middle))) {
+      if (isInLog(new Position(last.epoch(), middle))) {
         kept = middle;
       } else {
         lost = middle;
@@ -173,7 +173,7 @@ final class Follower {
     return kept + 1;
   }
 
-  private boolean isKept(Position position) {
+  private boolean isInLog(Position position) {
     try {
       client.with(client.options().withConsistency(new Consistency.AtLeast(position)))
           .log(position.sequence(), position.sequence(), "");

@@ -40,7 +40,7 @@ final class HttpSink implements Sink {
   }
 
   @Override
-  public void take(List<LogEntry> entries) throws IOException, InterruptedException {
+  public void send(List<LogEntry> entries) throws IOException, InterruptedException {
     Deque<LogEntry> waiting = new ArrayDeque<>(entries);
     try {
       while (!waiting.isEmpty()) {

@@ -14,12 +14,12 @@ record RetryingSink(Sink sink, long attempts, Duration firstBackoff, Consumer<St
   private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
 
   @Override
-  public void take(List<LogEntry> entries) throws IOException, InterruptedException {
+  public void send(List<LogEntry> entries) throws IOException, InterruptedException {
     Backoff backoff = Backoff.of(firstBackoff, MAX_BACKOFF);
     String reported = "";
     for (long attempt = 1;; attempt++) {
       try {
-        sink.take(entries);
+        sink.send(entries);
         if (attempt > 1)
           notices.accept("the sink is accepting entries again");
         return;

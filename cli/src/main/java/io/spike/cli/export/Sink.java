@@ -12,7 +12,7 @@ interface Sink extends AutoCloseable {
    *
    * @throws IOException on failure; some entries may have been delivered, and all will be sent again
    */
-  void take(List<LogEntry> entries) throws IOException, InterruptedException;
+  void send(List<LogEntry> entries) throws IOException, InterruptedException;
 
   @Override
   void close() throws IOException;

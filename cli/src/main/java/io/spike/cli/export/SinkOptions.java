@@ -42,13 +42,13 @@ record SinkOptions(Parsed parsed, Console console) {
   }
 
   Sink sink(String name) throws CommandException {
-    int longest = parsed.number(ROTATE);
-    int kept = parsed.number(KEEP);
-    if (longest < 1 || kept < 0)
-      throw CommandException.usage(longest < 1 ? ROTATE + " must be 1 or more." : KEEP + " must not be negative.");
+    int maxMegabytes = parsed.number(ROTATE);
+    int maxRotatedFiles = parsed.number(KEEP);
+    if (maxMegabytes < 1 || maxRotatedFiles < 0)
+      throw CommandException.usage(maxMegabytes < 1 ? ROTATE + " must be 1 or more." : KEEP + " must not be negative.");
     if (!name.contains("://")) {
       reject("a file", CERT, KEY, HEADERS);
-      return new FileSink(console.directory().resolve(name), longest * MEGABYTE, kept);
+      return new FileSink(console.directory().resolve(name), maxMegabytes * MEGABYTE, maxRotatedFiles);
     }
     URI uri = url(name);
     return switch (String.valueOf(uri.getScheme())) {

@@ -49,7 +49,7 @@ final class SyslogSink implements Sink {
   }
 
   @Override
-  public void take(List<LogEntry> entries) throws IOException {
+  public void send(List<LogEntry> entries) throws IOException {
     int grace = connection == null ? FIRST_GRACE_MILLIS : GRACE_MILLIS;
     Connection open = connection == null ? connect() : connection;
     connection = open;

@@ -1,7 +1,7 @@
 package io.spike.cli.importing;
 
 import io.spike.cli.command.Console;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.CommandException;
 import java.io.IOException;
 import java.util.Optional;
@@ -11,31 +11,31 @@ import org.jspecify.annotations.Nullable;
 final class HistoryFile implements AutoCloseable {
 
   private final String name;
-  private final Target target;
+  private final OutputTarget target;
   private boolean isEmpty = true;
-  private @Nullable String trouble;
+  private @Nullable String error;
 
-  private HistoryFile(String name, Target target) {
+  private HistoryFile(String name, OutputTarget target) {
     this.name = name;
     this.target = target;
   }
 
   /** Fails before the import starts if the file cannot be written. */
   static HistoryFile open(String name, Console console) throws CommandException {
-    HistoryFile file = new HistoryFile(name, Target.of(name, console));
+    HistoryFile file = new HistoryFile(name, OutputTarget.of(name, console));
     file.write(new byte[0]);
-    if (file.trouble != null)
-      throw CommandException.usage(file.trouble + ".");
+    if (file.error != null)
+      throw CommandException.usage(file.error + ".");
     return file;
   }
 
   private void write(byte[] bytes) {
-    if (name.isEmpty() || trouble != null)
+    if (name.isEmpty() || error != null)
       return;
     try {
       target.write(bytes);
     } catch (IOException e) {
-      trouble = e.getMessage();
+      error = e.getMessage();
     }
   }
 
@@ -54,12 +54,12 @@ final class HistoryFile implements AutoCloseable {
     if (isEmpty)
       return Optional.of("the export file contains no history");
     try {
-      if (trouble == null)
+      if (error == null)
         target.finish();
     } catch (IOException e) {
-      trouble = e.getMessage();
+      error = e.getMessage();
     }
-    return Optional.ofNullable(trouble);
+    return Optional.ofNullable(error);
   }
 
   @Override

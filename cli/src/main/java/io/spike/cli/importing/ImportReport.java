@@ -12,13 +12,13 @@ import java.util.List;
 final class ImportReport {
 
   /** Something that was not imported unchanged. */
-  private record Loss(String what, String why) {}
+  private record Omission(String what, String reason) {}
 
   /** The counts for one kind of item. */
   private static final class Count {
-    private long carried;
-    private long there;
-    private long lost;
+    private long imported;
+    private long alreadyPresent;
+    private long skipped;
   }
 
   private final boolean dryRun;
@@ -27,7 +27,7 @@ final class ImportReport {
   private final Count mounts = new Count();
   /** The paths of the mount aliases that were created or already present. */
   private final List<String> aliases = new ArrayList<>();
-  private final List<Loss> losses = new ArrayList<>();
+  private final List<Omission> omissions = new ArrayList<>();
   private boolean complete;
   private String endedBy = "";
 
@@ -36,107 +36,107 @@ final class ImportReport {
   }
 
   /** Counts an imported or existing version. */
-  void version(boolean carried) {
-    note(versions, carried);
+  void countVersion(boolean imported) {
+    increment(versions, imported);
   }
 
   /** Records a version not imported. */
-  void lostVersion(String path, long version, String why) {
-    versions.lost++;
-    losses.add(new Loss("secret " + path + " version " + version, why));
+  void skipVersion(String path, long version, String reason) {
+    versions.skipped++;
+    omissions.add(new Omission("secret " + path + " version " + version, reason));
   }
 
   /** Records that a secret's versions, or a property of them, are unknown. */
-  void lost(String path, String why) {
-    losses.add(new Loss("secret " + path, why));
+  void skipSecret(String path, String reason) {
+    omissions.add(new Omission("secret " + path, reason));
   }
 
   /** Counts an imported or existing policy. */
-  void policy(boolean carried) {
-    note(policies, carried);
+  void countPolicy(boolean imported) {
+    increment(policies, imported);
   }
 
   /** Records a policy not imported. */
-  void lostPolicy(String name, String why) {
-    policies.lost++;
-    losses.add(new Loss("policy " + name, why));
+  void skipPolicy(String name, String reason) {
+    policies.skipped++;
+    omissions.add(new Omission("policy " + name, reason));
   }
 
   /** Records that no policies could be read. */
-  void lostPolicies(String why) {
-    losses.add(new Loss("policies", why));
+  void skipPolicies(String reason) {
+    omissions.add(new Omission("policies", reason));
   }
 
   /** Counts a created or existing mount alias. */
-  void mount(String path, boolean created) {
-    note(mounts, created);
+  void countMount(String path, boolean created) {
+    increment(mounts, created);
     aliases.add(path);
   }
 
   /** Records a mount without an alias. */
-  void lostMount(String path, String why) {
-    mounts.lost++;
-    losses.add(new Loss("mount alias " + path, why));
+  void skipMount(String path, String reason) {
+    mounts.skipped++;
+    omissions.add(new Omission("mount alias " + path, reason));
   }
 
-  private static void note(Count count, boolean carried) {
-    if (carried) {
-      count.carried++;
+  private static void increment(Count count, boolean imported) {
+    if (imported) {
+      count.imported++;
     } else {
-      count.there++;
+      count.alreadyPresent++;
     }
   }
 
   /** Adds counts of imported and existing versions. */
-  void versions(long carried, long there) {
-    versions.carried += carried;
-    versions.there += there;
+  void countVersions(long imported, long alreadyPresent) {
+    versions.imported += imported;
+    versions.alreadyPresent += alreadyPresent;
   }
 
   /** Adds counts of imported and existing policies. */
-  void policies(long carried, long there) {
-    policies.carried += carried;
-    policies.there += there;
+  void countPolicies(long imported, long alreadyPresent) {
+    policies.imported += imported;
+    policies.alreadyPresent += alreadyPresent;
   }
 
   /** Records any other item not imported. */
-  void notCarried(String what, String why) {
-    losses.add(new Loss(what, why));
+  void skip(String what, String reason) {
+    omissions.add(new Omission(what, reason));
   }
 
   /** Marks the run as finished. */
-  void end() {
+  void markComplete() {
     complete = true;
   }
 
   /** Records which side aborted the run; only the first call counts. */
-  void endedBy(String side) {
+  void markAborted(String side) {
     endedBy = endedBy.isEmpty() ? side : endedBy;
   }
 
   /** Whether the whole source was imported. */
-  boolean isWhole() {
-    return complete && losses.isEmpty();
+  boolean isFullyImported() {
+    return complete && omissions.isEmpty();
   }
 
   void print(PrintStream out, Format format) {
     Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions))
         .add("policies", fields(policies)).add("mounts", fields(mounts).add("paths", aliases))
         .add("notCarried",
-            losses.stream().map(loss -> new Fields().add("what", loss.what).add("why", loss.why)).toList())
+            omissions.stream().map(omission -> new Fields().add("what", omission.what).add("why", omission.reason)).toList())
         .add("endedBy", endedBy);
     new Renderer(out, format).print(document, () -> printText(out));
   }
 
   private static Fields fields(Count count) {
-    return new Fields().add("carried", count.carried).add("alreadyThere", count.there).add("notCarried", count.lost);
+    return new Fields().add("carried", count.imported).add("alreadyThere", count.alreadyPresent).add("notCarried", count.skipped);
   }
 
   private void printText(PrintStream out) {
     Table counts = new Table("", dryRun ? "TO IMPORT" : "IMPORTED", "ALREADY PRESENT", "NOT IMPORTED");
     row(counts, "versions", versions);
     row(counts, "policies", policies);
-    if (!aliases.isEmpty() || mounts.lost > 0) {
+    if (!aliases.isEmpty() || mounts.skipped > 0) {
       row(counts, "mount aliases", mounts);
     }
     counts.print(out);
@@ -144,10 +144,10 @@ final class ImportReport {
       out.print('\n');
       out.println("Mount aliases: " + String.join(" ", aliases));
     }
-    if (!losses.isEmpty()) {
+    if (!omissions.isEmpty()) {
       out.print('\n');
       Table table = new Table("NOT IMPORTED", "REASON");
-      losses.forEach(loss -> table.row(loss.what, loss.why));
+      omissions.forEach(omission -> table.row(omission.what, omission.reason));
       table.print(out);
     }
     if (!complete)
@@ -156,6 +156,6 @@ final class ImportReport {
   }
 
   private static void row(Table table, String name, Count count) {
-    table.row(name, Long.toString(count.carried), Long.toString(count.there), Long.toString(count.lost));
+    table.row(name, Long.toString(count.imported), Long.toString(count.alreadyPresent), Long.toString(count.skipped));
   }
 }

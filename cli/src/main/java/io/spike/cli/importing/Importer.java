@@ -22,17 +22,17 @@ import java.util.TreeMap;
 final class Importer {
 
   private static final String SOURCE = "the source";
-  private static final String HERE = "this cluster";
+  private static final String TARGET = "this cluster";
 
   private final SpikeClient source;
-  private final SpikeClient here;
+  private final SpikeClient target;
   private final boolean dryRun;
   private final ImportReport report;
   private final Console console;
 
-  Importer(SpikeClient source, SpikeClient here, boolean dryRun, ImportReport report, Console console) {
+  Importer(SpikeClient source, SpikeClient target, boolean dryRun, ImportReport report, Console console) {
     this.source = source;
-    this.here = here;
+    this.target = target;
     this.dryRun = dryRun;
     this.report = report;
     this.console = console;
@@ -44,12 +44,12 @@ final class Importer {
     console.hint("the source has " + paths.size() + " secrets");
     try (Progress progress = Progress.start(console, "importing", "secrets", paths.size())) {
       for (String path : paths) {
-        secret(path);
+        importSecret(path);
         progress.advance(1);
       }
     }
-    policies();
-    report.end();
+    importPolicies();
+    report.markComplete();
   }
 
   // ---- secrets
@@ -58,43 +58,43 @@ final class Importer {
     try {
       return source.list();
     } catch (SpikeException e) {
-      throw ended(SOURCE, e);
+      throw abort(SOURCE, e);
     }
   }
 
-  private void secret(String path) {
+  private void importSecret(String path) {
     SourceSecret secret;
     try {
       secret = SourceSecret.read(source, path);
     } catch (SpikeException e) {
-      report.lost(path, e.kind() == SpikeException.Kind.NOT_FOUND
+      report.skipSecret(path, e.kind() == SpikeException.Kind.NOT_FOUND
           ? "it has no live version, and SPIKE does not return deleted versions"
-          : ofOneAnswer(e));
+          : sourceSkipReason(e));
       return;
     }
-    secret.deleted().forEach(number -> report.lostVersion(path, number,
+    secret.deleted().forEach(number -> report.skipVersion(path, number,
         "it is deleted in the source, and SPIKE does not return deleted versions"));
-    SortedMap<Long, Instant> wanted = new TreeMap<>(secret.live());
-    while (secret.maxVersions() > 0 && wanted.size() > secret.maxVersions()) {
-      report.lostVersion(path, wanted.firstKey(), "the secret keeps at most " + secret.maxVersions() + " versions");
-      wanted.remove(wanted.firstKey());
+    SortedMap<Long, Instant> versions = new TreeMap<>(secret.live());
+    while (secret.maxVersions() > 0 && versions.size() > secret.maxVersions()) {
+      report.skipVersion(path, versions.firstKey(), "the secret keeps at most " + secret.maxVersions() + " versions");
+      versions.remove(versions.firstKey());
     }
     if (!secret.timesKnown())
-      report.lost(path, "the source does not report when its versions were written; they get the secret's timestamp");
+      report.skipSecret(path, "the source does not report when its versions were written; they get the secret's timestamp");
     // Include existing versions: SPIKE can reuse a number and its timestamp for a different value.
-    for (Map.Entry<Long, Instant> version : wanted.entrySet()) {
-      if (!version(path, version.getKey(), version.getValue(), secret))
+    for (Map.Entry<Long, Instant> version : versions.entrySet()) {
+      if (!importVersion(path, version.getKey(), version.getValue(), secret))
         return;
     }
   }
 
   /** Whether to continue with later versions. A skipped version could not be inserted below them afterwards. */
-  private boolean version(String path, long number, Instant created, SourceSecret secret) {
+  private boolean importVersion(String path, long number, Instant created, SourceSecret secret) {
     SecretValues values;
     try {
       values = source.get(path, number);
     } catch (SpikeException e) {
-      report.lostVersion(path, number, ofOneAnswer(e) + "; later versions were also skipped");
+      report.skipVersion(path, number, sourceSkipReason(e) + "; later versions were also skipped");
       return false;
     }
     try (ImportSecretRequest request = new ImportSecretRequest(path, number, values, created,
@@ -106,63 +106,63 @@ final class Importer {
 
   private void send(ImportSecretRequest request) {
     try {
-      report.version(here.importSecret(request));
+      report.countVersion(target.importSecret(request));
     } catch (SpikeException e) {
-      report.lostVersion(request.path(), request.version(), refusedHere(e));
+      report.skipVersion(request.path(), request.version(), targetSkipReason(e));
     }
   }
 
   // ---- policies
 
-  private void policies() {
-    List<PolicyDetails> there;
+  private void importPolicies() {
+    List<PolicyDetails> sourcePolicies;
     try {
-      there = source.policies("", "");
+      sourcePolicies = source.policies("", "");
     } catch (SpikeException e) {
-      report.lostPolicies(ofOneAnswer(e));
+      report.skipPolicies(sourceSkipReason(e));
       return;
     }
     try {
-      PolicyImporter ours = new PolicyImporter(here, dryRun, report);
-      there.forEach(policy -> policy(policy, ours));
+      PolicyImporter importer = new PolicyImporter(target, dryRun, report);
+      sourcePolicies.forEach(policy -> importPolicy(policy, importer));
     } catch (SpikeException e) {
-      throw ended(HERE, e);
+      throw abort(TARGET, e);
     }
   }
 
-  private void policy(PolicyDetails listed, PolicyImporter ours) {
+  private void importPolicy(PolicyDetails listed, PolicyImporter importer) {
     PolicyDetails policy;
     try {
       // Current SPIKE lists only names; releases up to v0.8.0 list all fields and use different IDs.
       policy = listed.spiffeIdPattern().isEmpty() ? source.policy(listed.name()) : listed;
     } catch (SpikeException e) {
-      report.lostPolicy(listed.name(), ofOneAnswer(e));
+      report.skipPolicy(listed.name(), sourceSkipReason(e));
       return;
     }
-    ours.take(new PutPolicyRequest(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions(),
+    importer.importPolicy(new PutPolicyRequest(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions(),
         OptionalLong.of(0)));
   }
 
   // ---- error handling
 
   /** Why the source failed for one item; rethrows errors that affect all items. */
-  private String ofOneAnswer(SpikeException e) {
+  private String sourceSkipReason(SpikeException e) {
     if (e.status() == 0 || e.kind() == SpikeException.Kind.NOT_READY || e.kind() == SpikeException.Kind.QUOTA)
-      throw ended(SOURCE, e);
+      throw abort(SOURCE, e);
     return e.kind() == SpikeException.Kind.DENIED ? SOURCE + " denied access" : SOURCE + ": " + message(e);
   }
 
   /** Why this cluster rejected one item; rethrows errors that affect all items. */
-  private String refusedHere(SpikeException e) {
+  private String targetSkipReason(SpikeException e) {
     return switch (e.kind()) {
       case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "rejected by this cluster: " + message(e);
-      case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw ended(HERE, e);
+      case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw abort(TARGET, e);
     };
   }
 
   /** Records which side failed, because the error message does not always say. */
-  private SpikeException ended(String side, SpikeException e) {
-    report.endedBy(side);
+  private SpikeException abort(String side, SpikeException e) {
+    report.markAborted(side);
     return e;
   }
 

@@ -10,16 +10,16 @@ record MountImporter(SpikeClient client, String tenant, boolean dryRun, ImportRe
 
   /** Throws {@link SpikeException} for errors that affect all mounts. */
   void createAlias(VaultMount mount) {
-    String folder = mount.placeOf("");
+    String folder = mount.targetPath("");
     if (folder.isEmpty()) {
       return;
     }
     try {
-      report.mount(mount.path(), client
+      report.countMount(mount.path(), client
           .call(MountEndpoints.PUT_MOUNT, new PutMountRequest(tenant, mount.path(), folder, true, dryRun)).changed());
     } catch (SpikeException e) {
       switch (e.kind()) {
-        case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.lostMount(mount.path(),
+        case INVALID, CONFLICT, NOT_FOUND, CLOSED -> report.skipMount(mount.path(),
             "rejected by this cluster: " + e.getMessage() + "; its secrets are at secret/" + folder);
         case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
       }

@@ -45,7 +45,7 @@ public final class OperatorImport extends ClusterVerb {
                 + "(default: this cluster's)",
                 SOURCE_TRUST_ROOT)
             .commaSeparated())
-        .with(FromVault.URL).with(FromVault.MOUNT).with(FromVault.TENANT)
+        .with(VaultImportCommand.URL).with(VaultImportCommand.MOUNT).with(VaultImportCommand.TENANT)
         .with(Flag.toggle("show what would be imported without changing anything", DRY_RUN)));
   }
 
@@ -53,37 +53,37 @@ public final class OperatorImport extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     List<String> from = parsed.values(FROM);
-    parsed.refuseTogether("--from-vault", FROM, SOURCE_TRUST_ROOT, GlobalOptions.REQUEST_ID);
+    parsed.rejectTogether("--from-vault", FROM, SOURCE_TRUST_ROOT, GlobalOptions.REQUEST_ID);
     parsed.requireFor("--from-vault", "--mount", "--to-tenant");
     if (parsed.has("--from-vault"))
-      return FromVault.prepare(parsed, console, parsed.has(DRY_RUN));
+      return VaultImportCommand.prepare(parsed, console, parsed.has(DRY_RUN));
     if (from.isEmpty())
       throw CommandException.usage("specify the source with " + FROM + " (SPIKE) or --from-vault (Vault).");
     if (parsed.has(GlobalOptions.REQUEST_ID))
       throw CommandException
           .usage(GlobalOptions.REQUEST_ID + " cannot be used with an import, which is already safe to retry.");
     Format format = Format.of(parsed);
-    Console outside = outside(parsed, console);
+    Console sourceConsole = sourceConsole(parsed, console);
     ImportReport report = new ImportReport(parsed.has(DRY_RUN));
     return client -> {
-      try (SpikeClient source = outside.connector().connect(outside, elsewhere(from, client.options()))) {
+      try (SpikeClient source = sourceConsole.connector().connect(sourceConsole, sourceOptions(from, client.options()))) {
         try {
           new Importer(source, client, parsed.has(DRY_RUN), report, console).run();
         } finally {
           report.print(console.out(), format);
         }
       }
-      return report.isWhole() ? ExitCode.OK : ExitCode.CONFLICT;
+      return report.isFullyImported() ? ExitCode.OK : ExitCode.CONFLICT;
     };
   }
 
-  private static GlobalOptions elsewhere(List<String> from, CallOptions here) {
-    return new GlobalOptions(from, Objects.requireNonNull(here.deadline(), "every command has a deadline"), null, "",
+  private static GlobalOptions sourceOptions(List<String> from, CallOptions targetOptions) {
+    return new GlobalOptions(from, Objects.requireNonNull(targetOptions.deadline(), "every command has a deadline"), null, "",
         "");
   }
 
   /** The environment for the source: the same SVID, possibly with another trust root. */
-  private static Console outside(Parsed parsed, Console console) throws CommandException {
+  private static Console sourceConsole(Parsed parsed, Console console) throws CommandException {
     ActiveContext active = ActiveContext.of(parsed, console);
     if (active.usesToken())
       throw CommandException.usage(FROM + " requires an SVID, because a token is valid only in its own cluster; unset "

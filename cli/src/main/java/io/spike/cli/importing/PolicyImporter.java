@@ -12,32 +12,32 @@ import java.util.Set;
 /** Imports policies without overwriting existing ones. Not thread-safe. */
 final class PolicyImporter {
 
-  private final SpikeClient here;
+  private final SpikeClient target;
   private final boolean dryRun;
   private final ImportReport report;
-  private final Map<String, PolicyDetails> known = new HashMap<>();
+  private final Map<String, PolicyDetails> existingByName = new HashMap<>();
 
   /** Loads the existing policies; throws {@link SpikeException} on failure. */
-  PolicyImporter(SpikeClient here, boolean dryRun, ImportReport report) {
-    this.here = here;
+  PolicyImporter(SpikeClient target, boolean dryRun, ImportReport report) {
+    this.target = target;
     this.dryRun = dryRun;
     this.report = report;
-    here.policies("", "").forEach(policy -> known.put(policy.name(), policy));
+    target.policies("", "").forEach(policy -> existingByName.put(policy.name(), policy));
   }
 
   /** Whether an identical policy exists. */
   boolean has(PutPolicyRequest policy) {
-    PolicyDetails ours = known.get(policy.name());
-    return ours != null && isSame(ours, policy);
+    PolicyDetails existing = existingByName.get(policy.name());
+    return existing != null && isSame(existing, policy);
   }
 
   /** Imports one policy; throws {@link SpikeException} for errors that affect all policies. */
-  void take(PutPolicyRequest policy) {
-    PolicyDetails ours = known.get(policy.name());
+  void importPolicy(PutPolicyRequest policy) {
+    PolicyDetails existing = existingByName.get(policy.name());
     if (has(policy)) {
-      report.policy(false);
-    } else if (ours != null) {
-      report.lostPolicy(policy.name(), "a different policy with this name already exists in this cluster");
+      report.countPolicy(false);
+    } else if (existing != null) {
+      report.skipPolicy(policy.name(), "a different policy with this name already exists in this cluster");
     } else {
       put(policy);
     }
@@ -51,15 +51,15 @@ final class PolicyImporter {
   private void put(PutPolicyRequest policy) {
     try {
       if (dryRun) {
-        here.lint("", List.of(policy));
+        target.lint("", List.of(policy));
       } else {
-        here.putPolicy(policy);
+        target.putPolicy(policy);
       }
-      report.policy(true);
+      report.countPolicy(true);
     } catch (SpikeException e) {
       switch (e.kind()) {
         case INVALID, CONFLICT, NOT_FOUND, CLOSED ->
-          report.lostPolicy(policy.name(), "rejected by this cluster: " + e.getMessage());
+          report.skipPolicy(policy.name(), "rejected by this cluster: " + e.getMessage());
         case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
       }
     }

@@ -21,24 +21,24 @@ record SourceSecret(SecretMetadata metadata, SortedMap<Long, Instant> live, List
 
   /** Throws {@link io.spike.client.SpikeException}; "not found" if no version is live. */
   static SourceSecret read(SpikeClient source, String path) {
-    SecretMetadataAnswer answer = source.metadata(path, 0);
-    if (answer.versions().keySet().stream().anyMatch(number -> number < 1))
-      return NumberlessVersions.read(source, path, answer);
+    SecretMetadataAnswer response = source.metadata(path, 0);
+    if (response.versions().keySet().stream().anyMatch(number -> number < 1))
+      return VersionProbe.read(source, path, response);
     SortedMap<Long, Instant> live = new TreeMap<>();
     List<Long> deleted = new ArrayList<>();
-    answer.versions().forEach((number, version) -> {
+    response.versions().forEach((number, version) -> {
       if (version.deletedTime() == null) {
         live.put(number, version.createdTime());
       } else {
         deleted.add(number);
       }
     });
-    return new SourceSecret(answer.metadata(), live, deleted, true);
+    return new SourceSecret(response.metadata(), live, deleted, true);
   }
 
   /** The secret's version limit; 0 if it is out of range. */
   long maxVersions() {
-    long said = metadata.maxVersions();
-    return said < 1 || said > 10_000 ? 0 : said;
+    long reported = metadata.maxVersions();
+    return reported < 1 || reported > 10_000 ? 0 : reported;
   }
 }

@@ -55,12 +55,12 @@ public final class TenantImport extends ClusterVerb {
       try (pages;
           InputStream file = new BufferedInputStream(
               Progress.reading(console.directory().resolve(name), console, dryRun ? "checking" : "importing"))) {
-        client.tenants().take(file, logKey, dryRun, part -> {
-          note(part, report, console);
-          pages.add(part.history());
+        client.tenants().take(file, logKey, dryRun, chunk -> {
+          addToReport(chunk, report, console);
+          pages.add(chunk.history());
         });
-        pages.finish().ifPresent(why -> report.notCarried("history", why));
-        report.end();
+        pages.finish().ifPresent(reason -> report.skip("history", reason));
+        report.markComplete();
         console.notice(
             "an export never contains cipher keys, tokens, break-glass grants, a suspension or system policies");
       } catch (IOException | InvalidPathException e) {
@@ -68,17 +68,17 @@ public final class TenantImport extends ClusterVerb {
       } finally {
         report.print(console.out(), format);
       }
-      return report.isWhole() ? ExitCode.OK : ExitCode.CONFLICT;
+      return report.isFullyImported() ? ExitCode.OK : ExitCode.CONFLICT;
     };
   }
 
-  private static void note(TenantImportAnswer part, ImportReport report, Console console) {
-    if (part.number() == 0)
-      console.notice("tenant " + part.tenant() + " as of " + part.position() + ", "
-          + part.time().truncatedTo(ChronoUnit.SECONDS) + ", signed by " + part.logKey());
-    part.warnings().forEach(console::notice);
-    report.versions(part.versions(), part.versionsThere());
-    report.policies(part.policies(), part.policiesThere());
-    part.notCarried().forEach(loss -> report.notCarried(loss.what(), loss.why()));
+  private static void addToReport(TenantImportAnswer chunk, ImportReport report, Console console) {
+    if (chunk.number() == 0)
+      console.notice("tenant " + chunk.tenant() + " as of " + chunk.position() + ", "
+          + chunk.time().truncatedTo(ChronoUnit.SECONDS) + ", signed by " + chunk.logKey());
+    chunk.warnings().forEach(console::notice);
+    report.countVersions(chunk.versions(), chunk.versionsThere());
+    report.countPolicies(chunk.policies(), chunk.policiesThere());
+    chunk.notCarried().forEach(omission -> report.skip(omission.what(), omission.why()));
   }
 }

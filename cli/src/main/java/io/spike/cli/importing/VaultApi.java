@@ -37,17 +37,17 @@ final class VaultApi {
   }
 
   /** An error response other than 404. */
-  static final class RefusedException extends IOException {
+  static final class StatusException extends IOException {
     private static final long serialVersionUID = 1L;
     private final int status;
 
-    RefusedException(int status, String message) {
+    StatusException(int status, String message) {
       super("responded with status " + status + (message.isEmpty() ? "" : ": " + message));
       this.status = status;
     }
 
     /** Whether the error affects only this request, not the token or the server. */
-    boolean isOfOneAnswer() {
+    boolean isItemSpecific() {
       return status == 400 || status == FORBIDDEN;
     }
   }
@@ -80,7 +80,7 @@ final class VaultApi {
   }
 
   static String encoded(String path) {
-    return Arrays.stream(path.split("/", -1)).map(part -> URLEncoder.encode(part, UTF_8).replace("+", "%20"))
+    return Arrays.stream(path.split("/", -1)).map(segment -> URLEncoder.encode(segment, UTF_8).replace("+", "%20"))
         .collect(Collectors.joining("/"));
   }
 
@@ -98,7 +98,7 @@ final class VaultApi {
         token.requireValid();
       }
       if (response.statusCode() != 200) {
-        throw new RefusedException(response.statusCode(), errors(body));
+        throw new StatusException(response.statusCode(), errors(body));
       }
       if (token != null) {
         token.couldRead(path);

@@ -42,14 +42,14 @@ final class VaultImporter {
   private static final Set<String> BUILT_IN = Set.of("default", "default-ceiling");
   /** Fields of a policy that do not restrict it, as OpenBao's {@code expiration} does. */
   private static final Set<String> HARMLESS = Set.of("name", "policy", "rules", "version", "modified", "cas_required");
-  private static final int AT_ONCE = 16;
+  private static final int CONCURRENCY = 16;
   /** Each attempt lasts up to the client's timeout. */
-  private static final int TRIES = 5;
+  private static final int MAX_ATTEMPTS = 5;
   private static final String METADATA = "secret/metadata/";
 
   private final VaultApi source;
-  private final VaultApi hereAsVault;
-  private final SpikeClient here;
+  private final VaultApi targetVaultApi;
+  private final SpikeClient target;
   private final String tenant;
   private final boolean dryRun;
   private final ImportReport report;
@@ -60,14 +60,14 @@ final class VaultImporter {
   /**
    * Does no I/O.
    *
-   * @param hereAsVault this cluster's Vault API, in the namespace of {@code tenant}
+   * @param targetVaultApi this cluster's Vault API, in the namespace of {@code tenant}
    * @param tenant the destination; empty for the system tenant
    */
-  VaultImporter(VaultApi source, VaultApi hereAsVault, SpikeClient here, String tenant, boolean dryRun,
+  VaultImporter(VaultApi source, VaultApi targetVaultApi, SpikeClient target, String tenant, boolean dryRun,
       ImportReport report, Console console) {
     this.source = source;
-    this.hereAsVault = hereAsVault;
-    this.here = here;
+    this.targetVaultApi = targetVaultApi;
+    this.target = target;
     this.tenant = tenant;
     this.dryRun = dryRun;
     this.report = report;
@@ -75,13 +75,13 @@ final class VaultImporter {
   }
 
   /** Imports these mounts, or all mounts if the list is empty. */
-  void run(List<String> wanted) throws IOException, InterruptedException {
+  void run(List<String> requestedMounts) throws IOException, InterruptedException {
     List<VaultMount> mounts = new ArrayList<>();
-    for (VaultMount mount : mounts(wanted)) {
+    for (VaultMount mount : mounts(requestedMounts)) {
       mounts.add(withSettings(mount));
     }
-    if (wanted.isEmpty()) {
-      namespaces();
+    if (requestedMounts.isEmpty()) {
+      reportNamespaces();
     }
     Map<String, List<String>> names;
     try (Progress _ = Progress.start(console, "listing secrets")) {
@@ -89,16 +89,16 @@ final class VaultImporter {
     }
     long total = names.values().stream().mapToLong(List::size).sum();
     try (Progress progress = Progress.start(console, "importing", "secrets", total);
-        ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
+        ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY, Thread.ofVirtual().factory())) {
       for (VaultMount mount : mounts) {
-        List<Future<?>> under = names.getOrDefault(mount.path(), List.of()).stream()
+        List<Future<?>> tasks = names.getOrDefault(mount.path(), List.of()).stream()
             .<Future<?>>map(name -> threads.submit(() -> {
-              secret(mount, name);
+              importSecret(mount, name);
               progress.advance(1);
               return null;
             })).toList();
         try {
-          for (Future<?> one : under) {
+          for (Future<?> one : tasks) {
             await(one);
           }
         } catch (IOException | RuntimeException e) {
@@ -108,10 +108,10 @@ final class VaultImporter {
         }
       }
     }
-    policies(mounts);
+    importPolicies(mounts);
     // Last, so that no client finds a mount whose secrets are still missing.
-    mounts.forEach(new MountImporter(here, tenant, dryRun, report)::createAlias);
-    report.end();
+    mounts.forEach(new MountImporter(target, tenant, dryRun, report)::createAlias);
+    report.markComplete();
   }
 
   private static void await(Future<?> one) throws IOException, InterruptedException {
@@ -126,15 +126,15 @@ final class VaultImporter {
     }
   }
 
-  private List<VaultMount> mounts(List<String> wanted) throws IOException, InterruptedException {
+  private List<VaultMount> mounts(List<String> requestedMounts) throws IOException, InterruptedException {
     List<VaultMount> mounts = new ArrayList<>();
-    if (wanted.isEmpty()) {
+    if (requestedMounts.isEmpty()) {
       for (Map.Entry<String, RawJson> each : read("sys/mounts").members().entrySet()) {
         VaultMount.of(each.getKey(), each.getValue()).ifPresent(mounts::add);
       }
       return mounts;
     }
-    for (String name : wanted.stream().map(path -> path.replaceAll("^/+|/+$", "")).distinct().toList()) {
+    for (String name : requestedMounts.stream().map(path -> path.replaceAll("^/+|/+$", "")).distinct().toList()) {
       mounts.add(VaultMount.of(name + "/", read("sys/internal/ui/mounts/" + VaultApi.encoded(name)))
           .orElseThrow(() -> new IOException("there is no KV secrets engine at " + name + "/")));
     }
@@ -154,39 +154,39 @@ final class VaultImporter {
       return mount;
     }
     String what = "settings of mount " + mount.path();
-    Map<String, RawJson> there;
+    Map<String, RawJson> sourceSettings;
     try {
-      there = source.read(VaultApi.encoded(mount.path()) + "config").<Map<String, RawJson>>map(RawJson::members)
+      sourceSettings = source.read(VaultApi.encoded(mount.path()) + "config").<Map<String, RawJson>>map(RawJson::members)
           .orElse(Map.of());
-    } catch (VaultApi.RefusedException e) {
-      requireOfOneAnswer(e);
-      report.notCarried(what, "the source " + e.getMessage());
+    } catch (VaultApi.StatusException e) {
+      rethrowUnlessItemSpecific(e);
+      report.skip(what, "the source " + e.getMessage());
       return mount;
     }
-    Map<String, RawJson> ours = known("secret/config");
-    String differs = there.entrySet().stream()
-        .filter(each -> VaultMetadata.isNews(each.getValue(), ours.get(each.getKey())))
+    Map<String, RawJson> targetSettings = readTarget("secret/config");
+    String differs = sourceSettings.entrySet().stream()
+        .filter(each -> VaultMetadata.differs(each.getValue(), targetSettings.get(each.getKey())))
         .map(each -> each.getKey() + "=" + each.getValue().text()).sorted().collect(Collectors.joining(" "));
     if (!differs.isEmpty()) {
-      report.notCarried(what,
+      report.skip(what,
           differs + ": in this cluster these are tenant settings; set them with 'vault write secret/config'");
     }
-    return mount.with(there);
+    return mount.with(sourceSettings);
   }
 
   /** Reports child namespaces, each of which needs its own import. */
-  private void namespaces() throws IOException, InterruptedException {
+  private void reportNamespaces() throws IOException, InterruptedException {
     try {
-      source.list("sys/namespaces").forEach(name -> report.notCarried("namespace " + name,
+      source.list("sys/namespaces").forEach(name -> report.skip("namespace " + name,
           "an import covers one namespace; set VAULT_NAMESPACE to import this one"));
-    } catch (VaultApi.RefusedException e) {
-      requireOfOneAnswer(e);
-      report.notCarried("child namespaces", "the source " + e.getMessage());
+    } catch (VaultApi.StatusException e) {
+      rethrowUnlessItemSpecific(e);
+      report.skip("child namespaces", "the source " + e.getMessage());
     }
   }
 
-  private static void requireOfOneAnswer(VaultApi.RefusedException e) throws VaultApi.RefusedException {
-    if (!e.isOfOneAnswer()) {
+  private static void rethrowUnlessItemSpecific(VaultApi.StatusException e) throws VaultApi.StatusException {
+    if (!e.isItemSpecific()) {
       throw e;
     }
   }
@@ -198,7 +198,7 @@ final class VaultImporter {
       List<String> found = new ArrayList<>();
       list(mount, "", found);
       console.hint(mount.path() + " has " + found.size() + " secrets");
-      found.forEach(name -> claims.merge(mount.placeOf(name), mount.path(),
+      found.forEach(name -> claims.merge(mount.targetPath(name), mount.path(),
           (one, other) -> one.equals(other) ? one : one + " and " + other));
       names.put(mount.path(), found);
     }
@@ -209,7 +209,7 @@ final class VaultImporter {
     for (String name : source.list(VaultApi.encoded(mount.path() + (mount.versioned() ? "metadata/" : "") + below))) {
       if (name.equals("/")) {
         // Servers and proxies merge repeated slashes, so listing this folder would never end.
-        report.notCarried("folder " + mount.path() + below + name, "Vault's API cannot address an empty path segment");
+        report.skip("folder " + mount.path() + below + name, "Vault's API cannot address an empty path segment");
       } else if (name.endsWith("/")) {
         list(mount, below + name, names);
       } else {
@@ -218,50 +218,50 @@ final class VaultImporter {
     }
   }
 
-  private void secret(VaultMount mount, String name) throws IOException, InterruptedException {
-    String place = mount.placeOf(name);
-    String claimed = claims.get(place);
+  private void importSecret(VaultMount mount, String name) throws IOException, InterruptedException {
+    String targetPath = mount.targetPath(name);
+    String claimed = claims.get(targetPath);
     if (!mount.path().equals(claimed)) {
-      lost(place, "skipped in mount " + mount.path() + " because " + claimed
+      skipSecret(targetPath, "skipped in mount " + mount.path() + " because " + claimed
           + " both have a secret that maps to this path; import only one of them with --mount");
       return;
     }
     try {
       if (mount.versioned()) {
-        versions(mount, name, place);
+        importVersions(mount, name, targetPath);
       } else {
-        unversioned(mount, name, place);
+        importUnversioned(mount, name, targetPath);
       }
-    } catch (VaultApi.RefusedException e) {
-      requireOfOneAnswer(e);
-      lost(place, "the source " + e.getMessage());
+    } catch (VaultApi.StatusException e) {
+      rethrowUnlessItemSpecific(e);
+      skipSecret(targetPath, "the source " + e.getMessage());
     }
   }
 
-  private void lost(String place, String why) {
+  private void skipSecret(String targetPath, String reason) {
     synchronized (report) {
-      report.lost(place, why);
+      report.skipSecret(targetPath, reason);
     }
   }
 
-  private void lostVersion(String place, long version, String why) {
+  private void skipVersion(String targetPath, long version, String reason) {
     synchronized (report) {
-      report.lostVersion(place, version, why);
+      report.skipVersion(targetPath, version, reason);
     }
   }
 
   /**
    * Imports a KV version 1 secret, which has one value and no timestamp. A different existing value is not overwritten.
    */
-  private void unversioned(VaultMount mount, String name, String place) throws IOException, InterruptedException {
+  private void importUnversioned(VaultMount mount, String name, String targetPath) throws IOException, InterruptedException {
     Optional<RawJson> data = source.read(VaultApi.encoded(mount.path() + name));
     if (data.isPresent()) {
-      Instant known = Instant.EPOCH.plusSeconds(1);
-      take(place, 1, data.get(), known, known, 0);
+      Instant fixedTime = Instant.EPOCH.plusSeconds(1);
+      importItem(targetPath, 1, data.get(), fixedTime, fixedTime, 0);
     }
   }
 
-  private void versions(VaultMount mount, String name, String place) throws IOException, InterruptedException {
+  private void importVersions(VaultMount mount, String name, String targetPath) throws IOException, InterruptedException {
     Optional<RawJson> found = source.read(VaultApi.encoded(mount.path() + "metadata/" + name));
     if (found.isEmpty()) {
       return;
@@ -270,60 +270,60 @@ final class VaultImporter {
     SortedMap<Long, RawJson> versions = new TreeMap<>();
     Objects.requireNonNull(metadata.get("versions")).members()
         .forEach((number, version) -> versions.put(Long.parseLong(number), version));
-    Map<String, RawJson> ours = known(METADATA + VaultApi.encoded(place));
-    VaultMetadata difference = VaultMetadata.of(mount, metadata, ours);
+    Map<String, RawJson> targetMetadata = readTarget(METADATA + VaultApi.encoded(targetPath));
+    VaultMetadata difference = VaultMetadata.of(mount, metadata, targetMetadata);
     // Only an imported version can create a secret whose path is not valid for new ones.
-    boolean versionsFirst = Validation.newSecretPath(place) != null;
+    boolean versionsFirst = Validation.newSecretPath(targetPath) != null;
     if (!versionsFirst) {
-      importMetadata(place, difference);
+      importMetadata(targetPath, difference);
     }
-    RawJson known = ours.get("versions");
-    Map<String, RawJson> versionsHere = known == null ? Map.of() : known.members();
-    boolean isAnother = !versionsHere.isEmpty()
-        && !time(metadata.get("created_time")).equals(time(ours.get("created_time")));
+    RawJson targetVersionsJson = targetMetadata.get("versions");
+    Map<String, RawJson> targetVersions = targetVersionsJson == null ? Map.of() : targetVersionsJson.members();
+    boolean isUnrelatedSecret = !targetVersions.isEmpty()
+        && !time(metadata.get("created_time")).equals(time(targetMetadata.get("created_time")));
     // A secret's version limit is fixed at creation here, so use Vault's limit and not the current version count.
-    Secret secret = new Secret(place, VaultApi.encoded(mount.path() + "data/" + name),
-        time(metadata.get("created_time")), Math.max(versions.size(), mount.keeps(metadata)));
+    Secret secret = new Secret(targetPath, VaultApi.encoded(mount.path() + "data/" + name),
+        time(metadata.get("created_time")), Math.max(versions.size(), mount.maxVersions(metadata)));
     for (Map.Entry<Long, RawJson> each : versions.entrySet()) {
       long number = each.getKey();
       Map<String, RawJson> version = each.getValue().members();
-      RawJson here = versionsHere.get(Long.toString(number));
-      boolean destroyedHere = here != null && isTrue(here.members().get("destroyed"));
-      String gone = gone(version);
-      if (isAnother && here == null) {
-        lostVersion(place, number, "this cluster has a different secret at this path, with another creation time");
-      } else if (gone.isEmpty() && destroyedHere) {
-        lostVersion(place, number, "it is destroyed in this cluster");
-      } else if (gone.isEmpty()) {
-        live(secret, number, version);
+      RawJson targetVersion = targetVersions.get(Long.toString(number));
+      boolean destroyedInTarget = targetVersion != null && isTrue(targetVersion.members().get("destroyed"));
+      String removalReason = removalReason(version);
+      if (isUnrelatedSecret && targetVersion == null) {
+        skipVersion(targetPath, number, "this cluster has a different secret at this path, with another creation time");
+      } else if (removalReason.isEmpty() && destroyedInTarget) {
+        skipVersion(targetPath, number, "it is destroyed in this cluster");
+      } else if (removalReason.isEmpty()) {
+        importLiveVersion(secret, number, version);
       } else if (number < versions.lastKey()) {
-        lostVersion(place, number, gone);
-      } else if (here != null && !destroyedHere) {
-        lostVersion(place, number, gone + "; this cluster has values for the same version number and keeps them");
+        skipVersion(targetPath, number, removalReason);
+      } else if (targetVersion != null && !destroyedInTarget) {
+        skipVersion(targetPath, number, removalReason + "; this cluster has values for the same version number and keeps them");
       } else {
-        end(secret, number, time(version.get("created_time")), gone);
+        importTombstone(secret, number, time(version.get("created_time")), removalReason);
       }
     }
     if (versionsFirst) {
-      importMetadata(place, difference);
+      importMetadata(targetPath, difference);
     }
   }
 
   /**
    * Properties shared by a secret's versions.
    *
-   * @param place the destination path
+   * @param targetPath the destination path
    * @param data the source's data path
    */
-  private record Secret(String place, String data, Instant created, long kept) {}
+  private record Secret(String targetPath, String data, Instant created, long maxVersions) {}
 
   /** Why a source version is unreadable; empty if it is readable. */
-  private static String gone(Map<String, RawJson> version) {
+  private static String removalReason(Map<String, RawJson> version) {
     if (isTrue(version.get("destroyed"))) {
       return "it is destroyed in the source";
     }
-    String ends = Objects.requireNonNull(version.get("deletion_time")).text();
-    return !ends.isEmpty() && GoTime.parse(ends).isBefore(Instant.now())
+    String deletionTime = Objects.requireNonNull(version.get("deletion_time")).text();
+    return !deletionTime.isEmpty() && GoTime.parse(deletionTime).isBefore(Instant.now())
         ? "it is deleted in the source, and Vault does not return deleted versions"
         : "";
   }
@@ -332,30 +332,30 @@ final class VaultImporter {
     return Objects.requireNonNull(value).text().equals("true");
   }
 
-  private void live(Secret secret, long number, Map<String, RawJson> version) throws IOException, InterruptedException {
+  private void importLiveVersion(Secret secret, long number, Map<String, RawJson> version) throws IOException, InterruptedException {
     Optional<RawJson> data = source.read(secret.data + "?version=" + number)
-        .map(answer -> answer.members().get("data"));
+        .map(response -> response.members().get("data"));
     if (data.isEmpty() || !data.get().isObject()) {
-      lostVersion(secret.place, number, "the source returned no values for it");
+      skipVersion(secret.targetPath, number, "the source returned no values for it");
       return;
     }
-    String ends = Objects.requireNonNull(version.get("deletion_time")).text();
-    if (!ends.isEmpty()) {
-      lost(secret.place,
-          "version " + number + " expires in the source at " + ends + "; the imported copy does not expire");
+    String deletionTime = Objects.requireNonNull(version.get("deletion_time")).text();
+    if (!deletionTime.isEmpty()) {
+      skipSecret(secret.targetPath,
+          "version " + number + " expires in the source at " + deletionTime + "; the imported copy does not expire");
     }
-    take(secret.place, number, data.get(), time(version.get("created_time")), secret.created, secret.kept);
+    importItem(secret.targetPath, number, data.get(), time(version.get("created_time")), secret.created, secret.maxVersions);
   }
 
   /** Imports the newest version as destroyed, so that readers do not get an older version as the latest. */
-  private void end(Secret secret, long number, Instant written, String gone) {
-    try (ImportSecretRequest request = new ImportSecretRequest(full(secret.place), number, null, written,
-        secret.created, secret.kept, null, true, dryRun)) {
-      sent(request);
-      lostVersion(secret.place, number,
-          gone + "; it is marked as destroyed in this cluster so that Vault clients do not get an older version");
+  private void importTombstone(Secret secret, long number, Instant written, String removalReason) {
+    try (ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(secret.targetPath), number, null, written,
+        secret.created, secret.maxVersions, null, true, dryRun)) {
+      sendWithRetries(request);
+      skipVersion(secret.targetPath, number,
+          removalReason + "; it is marked as destroyed in this cluster so that Vault clients do not get an older version");
     } catch (SpikeException e) {
-      lostVersion(secret.place, number, gone + "; " + refusal(e));
+      skipVersion(secret.targetPath, number, removalReason + "; " + skipReason(e));
     }
   }
 
@@ -363,21 +363,21 @@ final class VaultImporter {
     return GoTime.parse(Objects.requireNonNull(value).text());
   }
 
-  private void take(String place, long number, RawJson data, Instant written, Instant created, long kept) {
+  private void importItem(String targetPath, long number, RawJson data, Instant written, Instant created, long maxVersions) {
     try (data;
-        ImportSecretRequest request = new ImportSecretRequest(full(place), number, null, written, created, kept,
+        ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null, written, created, maxVersions,
             data.bytes(), false, dryRun)) {
-      boolean carried = sent(request);
+      boolean imported = sendWithRetries(request);
       synchronized (report) {
-        report.version(carried);
+        report.countVersion(imported);
       }
     } catch (SpikeException e) {
-      lostVersion(place, number, refusal(e));
+      skipVersion(targetPath, number, skipReason(e));
     }
   }
 
   /** Why this cluster rejected one version; rethrows errors that affect others too. */
-  private static String refusal(SpikeException e) {
+  private static String skipReason(SpikeException e) {
     return switch (e.kind()) {
       case INVALID, CONFLICT, NOT_FOUND, CLOSED -> "rejected by this cluster: " + e.getMessage();
       case DENIED, GONE, QUOTA, NOT_READY, UNAVAILABLE -> throw e;
@@ -385,29 +385,29 @@ final class VaultImporter {
   }
 
   /** Retries transient failures, which is safe because imports are idempotent. */
-  private boolean sent(ImportSecretRequest request) {
-    for (int left = TRIES;; left--) {
+  private boolean sendWithRetries(ImportSecretRequest request) {
+    for (int left = MAX_ATTEMPTS;; left--) {
       try {
-        return here.importSecret(request);
+        return target.importSecret(request);
       } catch (SpikeException e) {
-        boolean passes = e.kind() == SpikeException.Kind.UNAVAILABLE || e.kind() == SpikeException.Kind.NOT_READY;
-        if (!passes || left == 1) {
+        boolean isTransient = e.kind() == SpikeException.Kind.UNAVAILABLE || e.kind() == SpikeException.Kind.NOT_READY;
+        if (!isTransient || left == 1) {
           throw e;
         }
       }
     }
   }
 
-  private String full(String place) {
-    return tenant.isEmpty() ? place : "tenants/" + tenant + "/" + place;
+  private String withTenantPrefix(String targetPath) {
+    return tenant.isEmpty() ? targetPath : "tenants/" + tenant + "/" + targetPath;
   }
 
   /** Reads a path in this cluster. Empty for an invalid path, which is reported on write. */
-  private Map<String, RawJson> known(String path) throws IOException, InterruptedException {
+  private Map<String, RawJson> readTarget(String path) throws IOException, InterruptedException {
     try {
-      return hereAsVault.read(path).<Map<String, RawJson>>map(RawJson::members).orElse(Map.of());
-    } catch (VaultApi.RefusedException e) {
-      requireOfOneAnswer(e);
+      return targetVaultApi.read(path).<Map<String, RawJson>>map(RawJson::members).orElse(Map.of());
+    } catch (VaultApi.StatusException e) {
+      rethrowUnlessItemSpecific(e);
       return Map.of();
     }
   }
@@ -415,18 +415,18 @@ final class VaultImporter {
   /**
    * Imports metadata before versions, so that an interrupted import is not mistaken for local changes, which are kept.
    */
-  private void importMetadata(String place, VaultMetadata difference) throws IOException, InterruptedException {
-    if (!difference.staying().isEmpty()) {
-      lost(place,
-          "its metadata in the source has " + difference.staying()
+  private void importMetadata(String targetPath, VaultMetadata difference) throws IOException, InterruptedException {
+    if (!difference.unappliedFields().isEmpty()) {
+      skipSecret(targetPath,
+          "its metadata in the source has " + difference.unappliedFields()
               + "; this cluster has different values and keeps them");
     }
     if (!difference.toWrite().isEmpty() && !dryRun) {
       try {
-        hereAsVault.write(METADATA + VaultApi.encoded(place), difference.toWrite());
-      } catch (VaultApi.RefusedException e) {
-        requireOfOneAnswer(e);
-        lost(place, "cannot write its metadata: this cluster " + e.getMessage());
+        targetVaultApi.write(METADATA + VaultApi.encoded(targetPath), difference.toWrite());
+      } catch (VaultApi.StatusException e) {
+        rethrowUnlessItemSpecific(e);
+        skipSecret(targetPath, "cannot write its metadata: this cluster " + e.getMessage());
       }
     }
   }
@@ -434,7 +434,7 @@ final class VaultImporter {
   // ---- policies
 
   /** Converts Vault roles that name SPIFFE IDs, with their policies, into SPIKE policies that never grant more. */
-  private void policies(List<VaultMount> mounts) throws IOException, InterruptedException {
+  private void importPolicies(List<VaultMount> mounts) throws IOException, InterruptedException {
     Map<String, List<VaultRule>> rules = new TreeMap<>();
     List<VaultRoles.Role> roles;
     try {
@@ -444,30 +444,30 @@ final class VaultImporter {
         }
       }
       roles = VaultRoles.of(source);
-    } catch (VaultApi.RefusedException e) {
-      report.lostPolicies("the source " + e.getMessage());
+    } catch (VaultApi.StatusException e) {
+      report.skipPolicies("the source " + e.getMessage());
       return;
     }
     List<VaultRule> denials = rules.values().stream().flatMap(List::stream)
-        .filter(rule -> rule.can().contains(VaultRule.DENY)).toList();
-    PolicyImporter ours = new PolicyImporter(here, dryRun, report);
-    Set<String> given = new HashSet<>(BUILT_IN);
+        .filter(rule -> rule.capabilities().contains(VaultRule.DENY)).toList();
+    PolicyImporter importer = new PolicyImporter(target, dryRun, report);
+    Set<String> assigned = new HashSet<>(BUILT_IN);
     for (VaultRoles.Role role : roles) {
-      given.addAll(role.policies());
+      assigned.addAll(role.policies());
       if (!role.conditions().isEmpty()) {
-        report.lostPolicy("of role " + role.name(), "its logins also require " + String.join(", ", role.conditions())
+        report.skipPolicy("of role " + role.name(), "its logins also require " + String.join(", ", role.conditions())
             + ", which SPIKE policies cannot check; create the policy with 'spike policy create'");
         continue;
       }
-      VaultPermissions rights = new VaultPermissions(
+      VaultPermissions permissions = new VaultPermissions(
           role.policies().stream().flatMap(name -> rules.getOrDefault(name, List.of()).stream()).toList(), denials);
-      Set<String> lost = new TreeSet<>();
+      Set<String> skipReasons = new TreeSet<>();
       for (VaultMount mount : mounts) {
-        rights.in(mount.path(), mount.versioned(), lost::add).forEach(right -> take(ours, role, mount, right, lost));
+        permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add).forEach(grant -> importItem(importer, role, mount, grant, skipReasons));
       }
-      lost.forEach(why -> report.lostPolicy("of role " + role.name(), why));
+      skipReasons.forEach(reason -> report.skipPolicy("of role " + role.name(), reason));
     }
-    rules.keySet().stream().filter(name -> !given.contains(name)).forEach(name -> report.lostPolicy(name,
+    rules.keySet().stream().filter(name -> !assigned.contains(name)).forEach(name -> report.skipPolicy(name,
         "no Vault role assigns it to SPIFFE IDs, which a SPIKE policy requires; create the policy "
             + "with 'spike policy create'"));
   }
@@ -479,31 +479,31 @@ final class VaultImporter {
     if (conditions.isEmpty()) {
       return rules;
     }
-    report.notCarried("policy " + name,
+    report.skip("policy " + name,
         "it sets " + String.join(", ", conditions) + ", which SPIKE policies do not support");
     return rules.stream().map(VaultRule::conditional).toList();
   }
 
-  private void take(PolicyImporter ours, VaultRoles.Role role, VaultMount mount, VaultPermissions.Right right,
-      Set<String> lost) {
-    String place = full(mount.placeOf(right.place()));
-    String end = right.below() ? "*" : "";
-    PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + place + end, role.ids(),
-        "^" + VaultRoles.literal(place) + (right.below() ? ".*$" : "$"), right.permissions(), OptionalLong.of(0));
-    if (right.below() && ("tenants/".startsWith(place) || "spike/system/".startsWith(place))
-        || reachesOthers(mount, right) || !ours.has(policy) && reachesWhatWasHere(place, right.below())) {
-      lost.add("'" + place + end + "' would also grant access to paths that were not imported from this mount");
+  private void importItem(PolicyImporter importer, VaultRoles.Role role, VaultMount mount, VaultPermissions.Grant grant,
+      Set<String> skipReasons) {
+    String targetPath = withTenantPrefix(mount.targetPath(grant.path()));
+    String end = grant.isPrefix() ? "*" : "";
+    PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + targetPath + end, role.ids(),
+        "^" + VaultRoles.literal(targetPath) + (grant.isPrefix() ? ".*$" : "$"), grant.permissions(), OptionalLong.of(0));
+    if (grant.isPrefix() && ("tenants/".startsWith(targetPath) || "spike/system/".startsWith(targetPath))
+        || coversOtherMounts(mount, grant) || !importer.has(policy) && coversPreexistingSecrets(targetPath, grant.isPrefix())) {
+      skipReasons.add("'" + targetPath + end + "' would also grant access to paths that were not imported from this mount");
       return;
     }
-    ours.take(policy);
+    importer.importPolicy(policy);
   }
 
   /** Whether a new permission would cover an existing secret that is not part of this import. */
-  private boolean reachesWhatWasHere(String place, boolean below) {
-    int root = full("").length();
-    for (ListNamesRequest request = ListNamesRequest.below(place, true);;) {
-      ListNamesAnswer page = here.names(request);
-      if (page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> below || path.equals(place))
+  private boolean coversPreexistingSecrets(String targetPath, boolean below) {
+    int root = withTenantPrefix("").length();
+    for (ListNamesRequest request = ListNamesRequest.below(targetPath, true);;) {
+      ListNamesAnswer page = target.names(request);
+      if (page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> below || path.equals(targetPath))
           .anyMatch(path -> !claims.containsKey(path.substring(root)))) {
         return true;
       }
@@ -515,10 +515,10 @@ final class VaultImporter {
   }
 
   /** Whether a permission would cover secrets from other mounts. */
-  private boolean reachesOthers(VaultMount mount, VaultPermissions.Right right) {
-    String place = mount.placeOf(right.place());
-    return claims.tailMap(place).entrySet().stream()
-        .takeWhile(each -> right.below() ? each.getKey().startsWith(place) : each.getKey().equals(place))
+  private boolean coversOtherMounts(VaultMount mount, VaultPermissions.Grant grant) {
+    String targetPath = mount.targetPath(grant.path());
+    return claims.tailMap(targetPath).entrySet().stream()
+        .takeWhile(each -> grant.isPrefix() ? each.getKey().startsWith(targetPath) : each.getKey().equals(targetPath))
         .anyMatch(each -> !each.getValue().equals(mount.path()));
   }
 }

@@ -15,38 +15,38 @@ import java.util.Set;
 record VaultMount(String path, boolean versioned, Map<String, RawJson> settings) {
 
   private static final String MAX_VERSIONS = "max_versions";
-  private static final long USUALLY_KEPT = 10;
+  private static final long DEFAULT_MAX_VERSIONS = 10;
   /** The largest version limit that this cluster supports. */
-  private static final long MAX_KEPT = 10_000;
+  private static final long MAX_VERSIONS_LIMIT = 10_000;
 
   /** Parses an entry of {@code sys/mounts}, without settings; empty if it is not a KV engine. */
-  static Optional<VaultMount> of(String path, RawJson said) {
-    RawJson type = said.isObject() ? said.members().get("type") : null;
+  static Optional<VaultMount> of(String path, RawJson json) {
+    RawJson type = json.isObject() ? json.members().get("type") : null;
     if (type == null || !Set.of("kv", "generic").contains(type.text())) {
       return Optional.empty();
     }
-    RawJson options = said.members().getOrDefault("options", RawJson.NULL);
+    RawJson options = json.members().getOrDefault("options", RawJson.NULL);
     return Optional.of(new VaultMount(path, options.isObject() && options.members().containsKey("version")
         && options.members().get("version").text().equals("2"), Map.of()));
   }
 
-  VaultMount with(Map<String, RawJson> known) {
-    return new VaultMount(path, versioned, known);
+  VaultMount with(Map<String, RawJson> newSettings) {
+    return new VaultMount(path, versioned, newSettings);
   }
 
   /** The destination path: names in {@code secret/} are kept, and other mounts become folders. */
-  String placeOf(String name) {
+  String targetPath(String name) {
     return path.equals("secret/") ? name : path + name;
   }
 
   /** A secret's version limit in Vault: the larger of its own and the mount's. */
-  long keeps(Map<String, RawJson> metadata) {
-    long said = Math.max(number(metadata), number(settings));
-    return said == 0 ? USUALLY_KEPT : Math.min(said, MAX_KEPT);
+  long maxVersions(Map<String, RawJson> metadata) {
+    long json = Math.max(number(metadata), number(settings));
+    return json == 0 ? DEFAULT_MAX_VERSIONS : Math.min(json, MAX_VERSIONS_LIMIT);
   }
 
-  private static long number(Map<String, RawJson> said) {
-    RawJson value = said.getOrDefault(MAX_VERSIONS, RawJson.NULL);
+  private static long number(Map<String, RawJson> json) {
+    RawJson value = json.getOrDefault(MAX_VERSIONS, RawJson.NULL);
     return value.isNull() ? 0 : Long.parseLong(value.text());
   }
 }

@@ -22,7 +22,7 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   VaultPermissions {
     Map<String, VaultRule> byPath = new LinkedHashMap<>();
     for (VaultRule rule : rules) {
-      byPath.merge(rule + (rule.vague() ? "?" : ""), rule, VaultRule::and);
+      byPath.merge(rule + (rule.inexact() ? "?" : ""), rule, VaultRule::merge);
     }
     rules = List.copyOf(byPath.values());
   }
@@ -30,13 +30,13 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
   /**
    * A SPIKE permission grant.
    *
-   * @param place a path or prefix within the mount
-   * @param below whether it is a prefix
+   * @param path a path or prefix within the mount
+   * @param isPrefix whether it is a prefix
    */
-  record Right(String place, boolean below, List<String> permissions) {
+  record Grant(String path, boolean isPrefix, List<String> permissions) {
 
-    private boolean covers(VaultRule other, List<String> wanted) {
-      return below && other.path().startsWith(place) && wanted.stream()
+    private boolean covers(VaultRule other, List<String> required) {
+      return isPrefix && other.path().startsWith(path) && required.stream()
           .allMatch(word -> permissions.contains(word) || (word.equals("put") && permissions.contains("write")));
     }
   }
@@ -45,71 +45,71 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
    * The identity's permissions in a mount.
    *
    * @param versioned whether it is KV version 2, which has one path prefix per operation
-   * @param lost notified of each Vault permission that cannot be converted
+   * @param onSkipped notified of each Vault permission that cannot be converted
    */
-  List<Right> in(String mount, boolean versioned, Consumer<String> lost) {
-    TreeMap<String, VaultRule> places = new TreeMap<>();
+  List<Grant> grantsFor(String mount, boolean versioned, Consumer<String> onSkipped) {
+    TreeMap<String, VaultRule> targets = new TreeMap<>();
     for (VaultRule rule : rules) {
-      if (rule.vague() && (mount.startsWith(rule.path()) || rule.path().startsWith(mount))) {
-        lost.accept("'" + rule.path() + "...' has a pattern or condition that SPIKE policies do not support");
-      } else if (!rule.vague()) {
-        place(rule, mount, versioned).ifPresent(place -> places.put(place.toString(), place));
+      if (rule.inexact() && (mount.startsWith(rule.path()) || rule.path().startsWith(mount))) {
+        onSkipped.accept("'" + rule.path() + "...' has a pattern or condition that SPIKE policies do not support");
+      } else if (!rule.inexact()) {
+        relativeToMount(rule, mount, versioned).ifPresent(target -> targets.put(target.toString(), target));
       }
     }
-    List<Right> rights = new ArrayList<>();
-    for (VaultRule place : places.values()) {
-      List<String> permissions = permissions(mount, versioned, place, lost);
-      if (!permissions.isEmpty() && rights.stream().noneMatch(right -> right.covers(place, permissions))) {
-        rights.add(new Right(place.path(), place.below(), permissions));
+    List<Grant> grants = new ArrayList<>();
+    for (VaultRule target : targets.values()) {
+      List<String> permissions = permissions(mount, versioned, target, onSkipped);
+      if (!permissions.isEmpty() && grants.stream().noneMatch(grant -> grant.covers(target, permissions))) {
+        grants.add(new Grant(target.path(), target.isPrefix(), permissions));
       }
     }
-    return rights;
+    return grants;
   }
 
   /** The mount's secrets that a rule matches; empty for none. */
-  private static Optional<VaultRule> place(VaultRule rule, String mount, boolean versioned) {
-    if (rule.below() && mount.startsWith(rule.path())) {
+  private static Optional<VaultRule> relativeToMount(VaultRule rule, String mount, boolean versioned) {
+    if (rule.isPrefix() && mount.startsWith(rule.path())) {
       return Optional.of(new VaultRule("", true, false, Set.of()));
     }
     for (String folder : versioned ? List.of("data/", "metadata/") : List.of("")) {
       if (rule.path().startsWith(mount + folder)) {
         return Optional
-            .of(new VaultRule(rule.path().substring(mount.length() + folder.length()), rule.below(), false, Set.of()));
+            .of(new VaultRule(rule.path().substring(mount.length() + folder.length()), rule.isPrefix(), false, Set.of()));
       }
     }
     return Optional.empty();
   }
 
-  private List<String> permissions(String mount, boolean versioned, VaultRule place, Consumer<String> lost) {
+  private List<String> permissions(String mount, boolean versioned, VaultRule target, Consumer<String> onSkipped) {
     String data = mount + (versioned ? "data/" : "");
     String metadata = mount + (versioned ? "metadata/" : "");
-    boolean lists = place.below() && may(metadata, place, "list") && !hidesFolder(metadata + place.path());
-    boolean reads = may(data, place, "read");
-    boolean writes = may(data, place, "create") || may(data, place, "update");
-    boolean puts = may(data, place, "create") && may(data, place, "update");
-    boolean doesAll = puts && may(data, place, "delete")
-        && may(metadata, place, "delete") && may(metadata, place, "update") && (!versioned
-            || may(mount + "delete/", place, "update") && may(mount + "undelete/", place, "update")
-                && may(mount + "destroy/", place, "update"));
+    boolean lists = target.isPrefix() && allows(metadata, target, "list") && !hidesFolder(metadata + target.path());
+    boolean reads = allows(data, target, "read");
+    boolean writes = allows(data, target, "create") || allows(data, target, "update");
+    boolean puts = allows(data, target, "create") && allows(data, target, "update");
+    boolean hasFullWrite = puts && allows(data, target, "delete")
+        && allows(metadata, target, "delete") && allows(metadata, target, "update") && (!versioned
+            || allows(mount + "delete/", target, "update") && allows(mount + "undelete/", target, "update")
+                && allows(mount + "destroy/", target, "update"));
     List<String> permissions = new ArrayList<>();
-    if (reads && (lists || !place.below())) {
+    if (reads && (lists || !target.isPrefix())) {
       permissions.add("read");
     } else if (reads) {
-      lost.accept("read access to '" + place + "' without list access: in SPIKE, 'read' also reveals secret names");
+      onSkipped.accept("read access to '" + target + "' without list access: in SPIKE, 'read' also reveals secret names");
     }
-    if ((!reads && isGranted(data, place, "read")) || (!lists && place.below() && isGranted(metadata, place, "list"))
-        || (!writes && (isGranted(data, place, "create") || isGranted(data, place, "update")))) {
-      lost.accept("another rule restricts part of '" + place + "', which SPIKE policies cannot express");
+    if ((!reads && isGranted(data, target, "read")) || (!lists && target.isPrefix() && isGranted(metadata, target, "list"))
+        || (!writes && (isGranted(data, target, "create") || isGranted(data, target, "update")))) {
+      onSkipped.accept("another rule restricts part of '" + target + "', which SPIKE policies cannot express");
     }
-    if (doesAll) {
+    if (hasFullWrite) {
       permissions.add("write");
     } else if (puts) {
       permissions.add("put");
     } else if (writes) {
-      lost.accept("partial write access to '" + place + "': in SPIKE, 'put' permits both create and update");
+      onSkipped.accept("partial write access to '" + target + "': in SPIKE, 'put' permits both create and update");
     }
-    if (!doesAll && writes && changesMoreThanValues(mount, versioned, place)) {
-      lost.accept("delete or metadata access to '" + place
+    if (!hasFullWrite && writes && changesMoreThanValues(mount, versioned, target)) {
+      onSkipped.accept("delete or metadata access to '" + target
           + "': in SPIKE, it needs 'write', which also permits other operations, such as destroy");
     }
     if (lists) {
@@ -118,13 +118,13 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     return permissions;
   }
 
-  private boolean changesMoreThanValues(String mount, boolean versioned, VaultRule place) {
+  private boolean changesMoreThanValues(String mount, boolean versioned, VaultRule target) {
     if (!versioned) {
-      return isGranted(mount, place, "delete");
+      return isGranted(mount, target, "delete");
     }
-    return isGranted(mount + "data/", place, "delete") || isGranted(mount + "metadata/", place, "delete")
+    return isGranted(mount + "data/", target, "delete") || isGranted(mount + "metadata/", target, "delete")
         || Stream.of("metadata/", "delete/", "undelete/", "destroy/")
-            .anyMatch(folder -> isGranted(mount + folder, place, "update"));
+            .anyMatch(folder -> isGranted(mount + folder, target, "update"));
   }
 
   /** Vault also matches the listing of a folder against an exact rule for its name without the trailing slash. */
@@ -133,24 +133,24 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     return folder.endsWith("/") && denials.stream().anyMatch(bare::covers);
   }
 
-  /** The rule that Vault applies to all paths of {@code there}, ignoring narrower rules and denials. */
-  private Optional<VaultRule> deciding(VaultRule there) {
-    return rules.stream().filter(rule -> !rule.vague() && rule.covers(there))
-        .reduce((a, b) -> b.comesBefore(a) ? b : a);
+  /** The rule that Vault applies to all paths of {@code requested}, ignoring narrower rules and denials. */
+  private Optional<VaultRule> decidingRule(VaultRule requested) {
+    return rules.stream().filter(rule -> !rule.inexact() && rule.covers(requested))
+        .reduce((a, b) -> b.takesPrecedenceOver(a) ? b : a);
   }
 
-  private boolean isGranted(String folder, VaultRule place, String what) {
-    return deciding(new VaultRule(folder + place.path(), place.below(), false, Set.of()))
-        .filter(rule -> rule.can().contains(what)).isPresent();
+  private boolean isGranted(String folder, VaultRule target, String capability) {
+    return decidingRule(new VaultRule(folder + target.path(), target.isPrefix(), false, Set.of()))
+        .filter(rule -> rule.capabilities().contains(capability)).isPresent();
   }
 
-  /** Whether the identity has this capability on all paths of {@code place}. */
-  private boolean may(String folder, VaultRule place, String what) {
-    VaultRule there = new VaultRule(folder + place.path(), place.below(), false, Set.of());
-    Optional<VaultRule> first = deciding(there);
-    return first.isPresent() && first.get().can().contains(what)
-        && rules.stream().filter(rule -> rule.overlaps(there) && rule.comesBefore(first.get()))
-            .allMatch(rule -> !rule.vague() && rule.can().contains(what))
-        && denials.stream().noneMatch(rule -> rule.overlaps(there));
+  /** Whether the identity has this capability on all paths of {@code target}. */
+  private boolean allows(String folder, VaultRule target, String capability) {
+    VaultRule requested = new VaultRule(folder + target.path(), target.isPrefix(), false, Set.of());
+    Optional<VaultRule> first = decidingRule(requested);
+    return first.isPresent() && first.get().capabilities().contains(capability)
+        && rules.stream().filter(rule -> rule.overlaps(requested) && rule.takesPrecedenceOver(first.get()))
+            .allMatch(rule -> !rule.inexact() && rule.capabilities().contains(capability))
+        && denials.stream().noneMatch(rule -> rule.overlaps(requested));
   }
 }

@@ -45,16 +45,16 @@ final class VaultRoles {
       String kind = type.equals("cert") ? "certs" : type.equals("jwt") ? "role" : "";
       String path = "auth/" + VaultApi.encoded(method.getKey()) + kind;
       for (String name : kind.isEmpty() ? List.<String>of() : source.list(path)) {
-        Map<String, RawJson> said = source.read(path + "/" + VaultApi.encoded(name)).orElse(RawJson.NULL).members();
-        List<String> ids = strings(said, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
+        Map<String, RawJson> fields = source.read(path + "/" + VaultApi.encoded(name)).orElse(RawJson.NULL).members();
+        List<String> ids = strings(fields, type.equals("cert") ? "allowed_uri_sans" : "bound_subject");
         // Require a literal trust domain, because identities are distinguished by it.
         if (!ids.isEmpty() && ids.stream().allMatch(id -> id.matches("spiffe://[a-z0-9._-]+/.+"))) {
-          List<String> policies = new ArrayList<>(strings(said, "token_policies"));
-          policies.addAll(strings(said, "policies"));
-          if (!text(said, "token_no_default_policy").equals("true")) {
+          List<String> policies = new ArrayList<>(strings(fields, "token_policies"));
+          policies.addAll(strings(fields, "policies"));
+          if (!text(fields, "token_no_default_policy").equals("true")) {
             policies.add("default");
           }
-          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies, conditions(said)));
+          roles.add(new Role(method.getKey() + name, pattern(ids, type.equals("cert")), policies, conditions(fields)));
         }
       }
     }

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
  * One path rule of a Vault ACL policy. Pure.
  *
  * @param path a path or prefix
- * @param below whether it is a prefix
- * @param vague whether it has wildcards or conditions; such a rule can restrict access but never grants it
+ * @param isPrefix whether it is a prefix
+ * @param inexact whether it has wildcards or conditions; such a rule can restrict access but never grants it
  */
-record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
+record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> capabilities) {
 
   /** The capability that overrides all others. */
   static final String DENY = "deny";
@@ -52,12 +52,12 @@ record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
   }
 
   private static VaultRule of(String written, List<Field> fields) {
-    Set<String> can = new HashSet<>();
+    Set<String> capabilities = new HashSet<>();
     boolean conditional = false;
     for (Field field : fields) {
       switch (field.key().toLowerCase(Locale.ROOT)) {
-        case "capabilities" -> can.addAll(texts(field.value()));
-        case "policy" -> texts(field.value()).forEach(name -> can.addAll(LEGACY.getOrDefault(name, Set.of(DENY))));
+        case "capabilities" -> capabilities.addAll(texts(field.value()));
+        case "policy" -> texts(field.value()).forEach(name -> capabilities.addAll(LEGACY.getOrDefault(name, Set.of(DENY))));
         case "comment" -> {
           // Vault ignores it.
         }
@@ -68,10 +68,10 @@ record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
     String path = written.startsWith("/") ? written.substring(1) : written;
     Matcher special = SPECIAL.matcher(path);
     if (special.find()) {
-      return new VaultRule(path.substring(0, special.start()), true, true, can);
+      return new VaultRule(path.substring(0, special.start()), true, true, capabilities);
     }
-    boolean below = path.endsWith("*");
-    return new VaultRule(below ? path.substring(0, path.length() - 1) : path, below, conditional, can);
+    boolean isPrefix = path.endsWith("*");
+    return new VaultRule(isPrefix ? path.substring(0, path.length() - 1) : path, isPrefix, conditional, capabilities);
   }
 
   /** In JSON a block may be written as an array of blocks. */
@@ -93,19 +93,19 @@ record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
 
   /** The same rule under a condition that cannot be expressed here. */
   VaultRule conditional() {
-    return new VaultRule(path, below, true, can);
+    return new VaultRule(path, isPrefix, true, capabilities);
   }
 
   /** Merges the capabilities of another rule for the same paths. */
-  VaultRule and(VaultRule other) {
-    Set<String> both = new HashSet<>(can);
-    both.addAll(other.can);
-    return new VaultRule(path, below, vague, both);
+  VaultRule merge(VaultRule other) {
+    Set<String> both = new HashSet<>(capabilities);
+    both.addAll(other.capabilities);
+    return new VaultRule(path, isPrefix, inexact, both);
   }
 
   /** Whether this rule matches every path that {@code other} matches. */
   boolean covers(VaultRule other) {
-    return below ? other.path.startsWith(path) : !other.below && path.equals(other.path);
+    return isPrefix ? other.path.startsWith(path) : !other.isPrefix && path.equals(other.path);
   }
 
   /** Whether some path may match both rules. */
@@ -114,12 +114,12 @@ record VaultRule(String path, boolean below, boolean vague, Set<String> can) {
   }
 
   /** Whether Vault prefers this rule when both match a path. */
-  boolean comesBefore(VaultRule other) {
-    return vague || !below && other.below || below == other.below && path.length() > other.path.length();
+  boolean takesPrecedenceOver(VaultRule other) {
+    return inexact || !isPrefix && other.isPrefix || isPrefix == other.isPrefix && path.length() > other.path.length();
   }
 
   @Override
   public String toString() {
-    return path + (below ? "*" : "");
+    return path + (isPrefix ? "*" : "");
   }
 }

@@ -96,7 +96,7 @@ public final class TextFile {
     String text = new String(bytes, charset);
     if (charset.equals(StandardCharsets.UTF_8) && Utf8.repair(bytes) != bytes) {
       int bad = text.indexOf('\ufffd');
-      throw fault(name, text, bad, "invalid UTF-8; save the file as UTF-8");
+      throw syntaxError(name, text, bad, "invalid UTF-8; save the file as UTF-8");
     }
     if (text.startsWith("\ufeff"))
       text = text.substring(1);
@@ -104,7 +104,7 @@ public final class TextFile {
   }
 
   /** An error at a position, with its line number. */
-  public static CommandException fault(String name, String text, int position, String reason) {
+  public static CommandException syntaxError(String name, String text, int position, String reason) {
     long line = 1 + text.substring(0, Math.max(0, position)).chars().filter(c -> c == '\n').count();
     return CommandException.usage(name + ", line " + line + ": " + reason + ".");
   }

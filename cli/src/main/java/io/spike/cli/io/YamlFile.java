@@ -18,8 +18,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /** Reads the mappings in a YAML or JSON text. Errors name the line and never quote it. */
 public final class YamlFile {
 
-  /** One mapping; {@code place} is the file and the line where it starts, for error messages. */
-  public record Mapping(String place, Map<?, ?> fields) {}
+  /** One mapping; {@code location} is the file and the line where it starts, for error messages. */
+  public record Mapping(String location, Map<?, ?> fields) {}
 
   private YamlFile() {}
 
@@ -37,18 +37,18 @@ public final class YamlFile {
       for (Node document : new Compose(settings).composeAllFromString(text)) {
         for (Node node : document instanceof SequenceNode list ? list.getValue() : List.of(document)) {
           Object value = new StandardConstructor(settings).constructSingleDocument(Optional.of(node));
-          String place = place(file, node.getStartMark());
+          String location = location(file, node.getStartMark());
           if (value instanceof Map<?, ?> fields) {
-            mappings.add(new Mapping(place, fields));
+            mappings.add(new Mapping(location, fields));
           } else if (value != null) {
-            throw CommandException.usage(place + ": " + what + " must be a map of fields.");
+            throw CommandException.usage(location + ": " + what + " must be a map of fields.");
           }
         }
       }
     } catch (MarkedYamlEngineException e) {
       throw syntaxError(file, e);
     } catch (ReaderException e) {
-      throw TextFile.fault(file, text, text.indexOf(e.getCodePoint()),
+      throw TextFile.syntaxError(file, text, text.indexOf(e.getCodePoint()),
           "invalid YAML: control characters are not allowed");
     } catch (YamlEngineException e) {
       throw CommandException
@@ -64,10 +64,10 @@ public final class YamlFile {
     int line = e.getProblemMark().map(Mark::getLine).orElse(-1);
     String start = e.getContextMark().filter(mark -> mark.getLine() != line && e.getContext() != null)
         .map(mark -> " (" + e.getContext() + " that starts on line " + (mark.getLine() + 1) + ")").orElse("");
-    return CommandException.usage(place(file, e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + start + ".");
+    return CommandException.usage(location(file, e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + start + ".");
   }
 
-  private static String place(String file, Optional<Mark> mark) {
+  private static String location(String file, Optional<Mark> mark) {
     return file + mark.map(at -> ", line " + (at.getLine() + 1)).orElse("");
   }
 }

@@ -57,8 +57,8 @@ public final class Command {
   }
 
   /** Whether {@code spike help} covers this command; false for separate programs. */
-  boolean isOfSpike() {
-    return parent == null ? name.equals("spike") : parent.isOfSpike();
+  boolean isSpikeCommand() {
+    return parent == null ? name.equals("spike") : parent.isSpikeCommand();
   }
 
   /** The path without {@code spike}; empty for the root. */

@@ -18,22 +18,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param command the innermost command
  * @param values of each flag, in order; empty for a boolean flag
- * @param behindDashes how many of the arguments follow {@code --}
+ * @param argumentsAfterDashes how many of the arguments follow {@code --}
  */
-public record Parsed(Command command, Map<Flag, List<String>> values, List<String> arguments, int behindDashes) {
+public record Parsed(Command command, Map<Flag, List<String>> values, List<String> arguments, int argumentsAfterDashes) {
 
   public boolean has(String name) {
     Flag flag = command.flag(name);
     return flag != null && values.containsKey(flag);
   }
 
-  /** The value of the flag; {@code otherwise} when it was not given and has no default. */
-  public String value(String name, String otherwise) {
+  /** The value of the flag; {@code defaultValue} when it was not given and has no default. */
+  public String value(String name, String defaultValue) {
     Flag flag = command.flag(name);
     if (flag != null && flag.repetition() == Flag.Repetition.EACH)
       throw new IllegalStateException(name + " is repeatable, so all its values must be read");
     List<String> all = values(name);
-    return all.isEmpty() ? otherwise : all.getLast();
+    return all.isEmpty() ? defaultValue : all.getLast();
   }
 
   /** All values of the flag, or its default if it was not given. */
@@ -62,7 +62,7 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
   }
 
   /** Throws if {@code flag} is given together with one of {@code others}. */
-  public void refuseTogether(String flag, String... others) throws CommandException {
+  public void rejectTogether(String flag, String... others) throws CommandException {
     for (String other : others) {
       if (has(flag) && has(other))
         throw CommandException.usage(flag + " cannot be used with " + other + ".");
@@ -118,12 +118,12 @@ public record Parsed(Command command, Map<Flag, List<String>> values, List<Strin
     return number(name, value(name, ""), Double::valueOf, "number");
   }
 
-  private static <N> N number(String name, String text, Function<String, N> form, String wanted)
+  private static <N> N number(String name, String text, Function<String, N> form, String expected)
       throws CommandException {
     try {
       return form.apply(text);
     } catch (NumberFormatException _) {
-      throw CommandException.usage(name + " must be a " + wanted + ", not '" + text + "'.");
+      throw CommandException.usage(name + " must be a " + expected + ", not '" + text + "'.");
     }
   }
 

@@ -26,9 +26,9 @@ public final class Parser {
 
   /** The error for an unknown command. */
   public static CommandException unknownCommand(String word, Command group) {
-    List<String> meant = Suggestions.by(word, group);
+    List<String> suggestions = Suggestions.forWord(word, group);
     return CommandException.usage("unknown command \"" + word + "\" for \"" + group.path() + "\"; "
-        + (meant.isEmpty() ? seeHelp(group) : "did you mean '" + String.join("' or '", meant) + "'?"));
+        + (suggestions.isEmpty() ? seeHelp(group) : "did you mean '" + String.join("' or '", suggestions) + "'?"));
   }
 
   private Parsed parse(String[] words) throws CommandException {
@@ -105,7 +105,7 @@ public final class Parser {
   }
 
   private static String seeHelp(Command group) {
-    if (!group.isOfSpike())
+    if (!group.isSpikeCommand())
       return "run '" + group.path() + " --help' for usage.";
     String path = group.pathBelowTop();
     return "run 'spike help" + (path.isEmpty() ? "" : " " + path) + "' for usage.";

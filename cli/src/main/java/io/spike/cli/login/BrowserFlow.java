@@ -24,7 +24,7 @@ final class BrowserFlow {
     String nonce = random();
     String verifier = random();
     boolean ownUri = provider.isUntrusted() && !provider.sendsIss();
-    String path = ownUri ? "/" + MixUpDefense.redirectSegment(provider.issuer()) : CallbackServer.USUAL_PATH;
+    String path = ownUri ? "/" + MixUpDefense.redirectSegment(provider.issuer()) : CallbackServer.DEFAULT_PATH;
     try (CallbackServer callback = CallbackServer.start(port, path, state)) {
       String url = page + (page.getRawQuery() == null ? "?" : "&") + provider.form(Map.of("response_type", "code",
           "scope", provider.scope(), "redirect_uri", callback.uri(), "state", state, "nonce", nonce, "code_challenge",

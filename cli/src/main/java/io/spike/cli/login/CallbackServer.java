@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class CallbackServer implements AutoCloseable {
 
   private static final String HOST = "127.0.0.1";
-  static final String USUAL_PATH = "/callback";
+  static final String DEFAULT_PATH = "/callback";
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final HttpServer server;

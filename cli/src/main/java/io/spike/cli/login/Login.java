@@ -68,8 +68,8 @@ public final class Login implements Verb {
 
   @Override
   public int run(Parsed parsed, Console console) throws CommandException {
-    parsed.refuseTogether(JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT);
-    parsed.refuseTogether(DEVICE, NO_BROWSER, CALLBACK_PORT);
+    parsed.rejectTogether(JWT_FILE, DEVICE, NO_BROWSER, CALLBACK_PORT);
+    parsed.rejectTogether(DEVICE, NO_BROWSER, CALLBACK_PORT);
     if (parsed.number(CALLBACK_PORT) < 0 || parsed.number(CALLBACK_PORT) > MAX_PORT)
       throw CommandException.usage(CALLBACK_PORT + " must be between 0 and " + MAX_PORT + ".");
     GlobalOptions options = GlobalOptions.of(parsed, console);

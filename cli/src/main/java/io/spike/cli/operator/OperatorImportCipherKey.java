@@ -28,8 +28,8 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   private static final String CHECK = "--check";
   private static final String TENANT = "--tenant";
   /** More than the shards of 255 Keepers. */
-  private static final int LONGEST_KEY_TEXT = 32 * 1024;
-  private static final int LARGEST_BLOB = 64 * 1024 * 1024;
+  private static final int MAX_KEY_TEXT_BYTES = 32 * 1024;
+  private static final int MAX_BLOB_BYTES = 64 * 1024 * 1024;
 
   public OperatorImportCipherKey() {
     super(true);
@@ -68,7 +68,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
 
   private static CipherKeyText text(Parsed parsed, Console console) throws CommandException {
     byte[] bytes = parsed.has(FILE)
-        ? file(console, parsed.value(FILE, ""), LONGEST_KEY_TEXT)
+        ? file(console, parsed.value(FILE, ""), MAX_KEY_TEXT_BYTES)
         : standardInput(console);
     try {
       return CipherKeyText.parse(bytes);
@@ -78,22 +78,22 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   }
 
   private static byte[] standardInput(Console console) throws CommandException {
-    Optional<byte[]> typed = console.hiddenLines("Key or shards (hidden; finish with Enter and Ctrl-D): ");
+    Optional<byte[]> typed = console.readHiddenLines("Key or shards (hidden; finish with Enter and Ctrl-D): ");
     if (typed.isPresent())
       return typed.get();
-    if (console.isTyped())
+    if (console.isStdinTerminal())
       throw CommandException
           .usage("cannot hide terminal input; pipe the key in, or read it from a file with " + FILE + ".");
     try {
-      return console.in().readNBytes(LONGEST_KEY_TEXT);
+      return console.in().readNBytes(MAX_KEY_TEXT_BYTES);
     } catch (IOException e) {
       throw CommandException.usage("standard input cannot be read: " + e.getMessage() + ".");
     }
   }
 
-  private static byte[] file(Console console, String name, int longest) throws CommandException {
+  private static byte[] file(Console console, String name, int maxBytes) throws CommandException {
     try (InputStream in = Files.newInputStream(console.directory().resolve(name))) {
-      return in.readNBytes(longest);
+      return in.readNBytes(maxBytes);
     } catch (NoSuchFileException _) {
       throw CommandException.usage("Input file does not exist: " + name);
     } catch (IOException | InvalidPathException e) {
@@ -110,13 +110,13 @@ public final class OperatorImportCipherKey extends ClusterVerb {
       return;
     }
     String name = parsed.value(CHECK, "");
-    if (!opens(text.key(), file(console, name, LARGEST_BLOB))) {
+    if (!canDecrypt(text.key(), file(console, name, MAX_BLOB_BYTES))) {
       throw new CommandException(ExitCode.VERIFICATION_FAILED,
           "the key does not decrypt '" + name + "'; nothing was imported.");
     }
   }
 
-  private static boolean opens(byte[] key, byte[] blob) throws CommandException {
+  private static boolean canDecrypt(byte[] key, byte[] blob) throws CommandException {
     if (blob.length < CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES
         || !CipherFormat.isReadable(Byte.toUnsignedInt(blob[0]))) {
       return false;

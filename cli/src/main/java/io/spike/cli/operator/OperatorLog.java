@@ -28,7 +28,7 @@ public final class OperatorLog extends ClusterVerb {
   private static final String TO = "--to";
   private static final String KIND = "--kind";
   private static final String FOLLOW = "--follow";
-  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final int LEAF_SHOWN = 12;
 
   public OperatorLog() {
@@ -48,7 +48,7 @@ public final class OperatorLog extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return parsed.has(FOLLOW);
   }
 
@@ -68,24 +68,24 @@ public final class OperatorLog extends ClusterVerb {
     return client -> {
       from.requireInLog(client);
       to.requireInLog(client);
-      return list(client, console, format, new Wanted(from.sequence(), to.sequence(), kind, follow));
+      return list(client, console, format, new Query(from.sequence(), to.sequence(), kind, follow));
     };
   }
 
-  private record Wanted(long from, long to, String kind, boolean follow) {}
+  private record Query(long from, long to, String kind, boolean follow) {}
 
-  private static int list(SpikeClient client, Console console, Format format, Wanted wanted) throws CommandException {
+  private static int list(SpikeClient client, Console console, Format format, Query query) throws CommandException {
     Renderer renderer = new Renderer(console.out(), format);
-    long next = wanted.from;
+    long next = query.from;
     boolean started = false;
-    Omissions omissions = new Omissions(wanted.follow ? console::notice : _ -> {});
+    Omissions omissions = new Omissions(query.follow ? console::notice : _ -> {});
     while (true) {
       LogAnswer page;
       try {
-        page = client.log(next, wanted.to, wanted.kind);
+        page = client.log(next, query.to, query.kind);
         started = true;
       } catch (SpikeException e) {
-        if (!started || !wanted.follow || !isAway(e))
+        if (!started || !query.follow || !isUnavailable(e))
           throw e;
         console.notice("the log is unavailable, retrying: " + e.getMessage());
         if (!pause())
@@ -97,8 +97,8 @@ public final class OperatorLog extends ClusterVerb {
       page.entries().forEach(omissions::sent);
       console.flush();
       next = page.next();
-      boolean atEnd = next > page.newest() || wanted.to != 0 && next > wanted.to;
-      if (atEnd && !wanted.follow)
+      boolean atEnd = next > page.newest() || query.to != 0 && next > query.to;
+      if (atEnd && !query.follow)
         return finish(omissions);
       if (atEnd && !pause())
         return ExitCode.OK;
@@ -111,13 +111,13 @@ public final class OperatorLog extends ClusterVerb {
     return ExitCode.OK;
   }
 
-  private static boolean isAway(SpikeException e) {
+  private static boolean isUnavailable(SpikeException e) {
     return e.kind() == SpikeException.Kind.NOT_READY || e.kind() == SpikeException.Kind.UNAVAILABLE;
   }
 
   private static boolean pause() {
     try {
-      Thread.sleep(BETWEEN_LOOKS);
+      Thread.sleep(POLL_INTERVAL);
       return true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -28,22 +28,22 @@ import java.util.List;
 public final class OperatorMembers extends ClusterVerb {
 
   private final Command command;
-  private final int fewest;
+  private final int min;
   private final int max;
-  private final Act act;
+  private final Action action;
 
   /** The operation to run before printing the members. */
   @FunctionalInterface
-  private interface Act {
-    MembersAnswer on(SpikeClient client, String node);
+  private interface Action {
+    MembersAnswer apply(SpikeClient client, String node);
   }
 
-  private OperatorMembers(boolean write, Command command, int fewest, int max, Act act) {
+  private OperatorMembers(boolean write, Command command, int min, int max, Action action) {
     super(write);
     this.command = command;
-    this.fewest = fewest;
+    this.min = min;
     this.max = max;
-    this.act = act;
+    this.action = action;
   }
 
   /** Lists the voters and the nodes waiting to join. */
@@ -80,7 +80,7 @@ public final class OperatorMembers extends ClusterVerb {
         0, 1, change(OperatorEndpoints.OPERATOR_TRANSFER));
   }
 
-  private static Act change(Endpoint<MemberRequest, MembersAnswer> endpoint) {
+  private static Action change(Endpoint<MemberRequest, MembersAnswer> endpoint) {
     return (client, node) -> client.call(endpoint, new MemberRequest(node));
   }
 
@@ -91,10 +91,10 @@ public final class OperatorMembers extends ClusterVerb {
 
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
-    List<String> names = parsed.arguments(fewest, max);
+    List<String> names = parsed.arguments(min, max);
     Format format = Format.of(parsed);
     return client -> {
-      MembersAnswer response = act.on(client, names.isEmpty() ? "" : names.getFirst());
+      MembersAnswer response = action.apply(client, names.isEmpty() ? "" : names.getFirst());
       print(console.out(), format, response.members());
       if (!response.warning().isEmpty())
         console.notice(response.warning());

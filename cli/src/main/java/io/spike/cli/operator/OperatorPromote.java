@@ -27,16 +27,16 @@ public final class OperatorPromote extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
-      String no = whyNot(name, client.members().list());
-      if (!no.isEmpty())
-        throw new CommandException(ExitCode.CONFLICT, no);
+      String reason = nonVoterReason(name, client.members().list());
+      if (!reason.isEmpty())
+        throw new CommandException(ExitCode.CONFLICT, reason);
       console.out().println("Node " + name + " is a voter.");
       return ExitCode.OK;
     };
   }
 
   /** Why this node is not a voter; empty if it is one. */
-  private static String whyNot(String name, List<MemberDetails> members) {
+  private static String nonVoterReason(String name, List<MemberDetails> members) {
     for (MemberDetails member : members) {
       if (member.name().equals(name)) {
         return switch (member.state()) {

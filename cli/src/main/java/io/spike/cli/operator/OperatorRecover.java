@@ -43,8 +43,8 @@ public final class OperatorRecover extends ClusterVerb {
     Path directory = directory(parsed, console);
     RecoveryFiles files = new RecoveryFiles(directory, parsed.has(FORCE));
     return client -> {
-      try (RecoverAnswer answer = client.recover()) {
-        SortedMap<Integer, byte[]> sent = answer.shards();
+      try (RecoverAnswer response = client.recover()) {
+        SortedMap<Integer, byte[]> sent = response.shards();
         if (sent == null || sent.isEmpty())
           throw new CommandException(ExitCode.UNAVAILABLE, "Failed to retrieve recovery shards.");
         files.write(sent);

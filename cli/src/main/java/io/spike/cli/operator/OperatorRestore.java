@@ -4,7 +4,7 @@ import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.io.ShardInput;
+import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -28,16 +28,16 @@ public final class OperatorRestore extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    RestoreRequest shard = ShardInput.one(console, "Enter recovery shard: ");
+    RestoreRequest shard = ShardReader.readOne(console, "Enter recovery shard: ");
     return client -> {
       try (RestoreRequest request = shard) {
-        RestoreAnswer answer = client.restore(request);
-        String note = answer.note();
+        RestoreAnswer response = client.restore(request);
+        String note = response.note();
         if (note != null)
           console.err().println("spike: " + note);
-        console.out().print(answer.restored()
+        console.out().print(response.restored()
             ? "\n  SPIKE is now restored and ready to use.\n\n"
-            : "\n  Shards collected:  " + answer.collected() + "\n  Shards remaining:  " + answer.remaining()
+            : "\n  Shards collected:  " + response.collected() + "\n  Shards remaining:  " + response.remaining()
                 + "\n  Run 'spike operator restore' again with another shard.\n\n");
         return ExitCode.OK;
       }

@@ -42,9 +42,9 @@ public final class OperatorRotateRoot extends ClusterVerb {
       List<String> risks = risks(client.cluster().rootKey(), drop);
       if (!risks.isEmpty() && !Confirmation.warn(parsed, console, String.join("; ", risks)))
         return ExitCode.OK;
-      RotateAnswer answer = client.rotate(RotateRequest.root(drop));
-      console.out().println("The root key is now at epoch " + answer.epoch()
-          + (answer.rotation() == null ? "." : ": " + answer.rotation() + "."));
+      RotateAnswer response = client.rotate(RotateRequest.root(drop));
+      console.out().println("The root key is now at epoch " + response.epoch()
+          + (response.rotation() == null ? "." : ": " + response.rotation() + "."));
       console.notice(
           "existing backups can be decrypted only with the old recovery shards; keep those shards until "
               + "you delete the backups. If no backups are scheduled, run 'spike operator backup save' when "

@@ -47,11 +47,11 @@ public final class OperatorRotateTenant extends ClusterVerb {
     List<String> names = parsed.arguments(0, 1);
     String name = names.isEmpty() ? "" : names.getFirst();
     return client -> {
-      RotateAnswer answer = client.rotate(cipher ? RotateRequest.cipher(name) : RotateRequest.tenant(name));
+      RotateAnswer response = client.rotate(cipher ? RotateRequest.cipher(name) : RotateRequest.tenant(name));
       console.out()
-          .println((cipher ? "The cipher key of epoch " : "The key of epoch ") + answer.epoch() + " of "
+          .println((cipher ? "The cipher key of epoch " : "The key of epoch ") + response.epoch() + " of "
               + (name.isEmpty() ? "the system tenant" : name) + " is current"
-              + (answer.rotation() == null ? "." : ": " + answer.rotation() + "."));
+              + (response.rotation() == null ? "." : ": " + response.rotation() + "."));
       return ExitCode.OK;
     };
   }

@@ -27,7 +27,7 @@ public final class OperatorSeal extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
     return client -> {
-      if (!Confirmation.given(parsed, console, "Seal the cluster? All nodes will stop serving requests."))
+      if (!Confirmation.confirm(parsed, console, "Seal the cluster? All nodes will stop serving requests."))
         return ExitCode.OK;
       client.seal();
       console.out().println("The cluster is sealed.");

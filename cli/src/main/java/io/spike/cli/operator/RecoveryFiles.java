@@ -59,19 +59,19 @@ final class RecoveryFiles {
   /** Durably writes one file per shard before deleting old files; the caller still owns the shards. */
   void write(SortedMap<Integer, byte[]> shards) throws CommandException {
     try {
-      List<Path> fresh = new ArrayList<>();
+      List<Path> staged = new ArrayList<>();
       for (Map.Entry<Integer, byte[]> shard : shards.entrySet()) {
         Path file = directory.resolve("spike.recovery." + shard.getKey() + ".txt.new");
         Files.deleteIfExists(file);
         write(file, RecoveryText.print(shard.getKey(), shard.getValue()));
-        fresh.add(file);
+        staged.add(file);
       }
       force(directory);
       for (Path old : all()) {
         if (NAME.matcher(old.getFileName().toString()).matches())
           Files.delete(old);
       }
-      for (Path file : fresh) {
+      for (Path file : staged) {
         String name = file.getFileName().toString();
         Files.move(file, file.resolveSibling(name.substring(0, name.length() - ".new".length())),
             StandardCopyOption.ATOMIC_MOVE);

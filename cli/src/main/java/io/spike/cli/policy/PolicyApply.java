@@ -40,12 +40,12 @@ public final class PolicyApply extends ClusterVerb {
   /** The change to one policy; {@code before} is null for a creation and {@code after} for a deletion. */
   private record Difference(String name, @Nullable PolicyDetails before, @Nullable PutPolicyRequest after) {
 
-    private boolean isNone() {
+    private boolean isUnchanged() {
       return before != null && after != null && before.spiffeIdPattern().equals(after.spiffeIdPattern())
           && before.pathPattern().equals(after.pathPattern()) && before.permissions().equals(after.permissions());
     }
 
-    private OptionalLong seen() {
+    private OptionalLong expectedVersion() {
       // A server that reports no versions does not support check-and-set.
       return before == null
           ? OptionalLong.of(0)
@@ -83,20 +83,20 @@ public final class PolicyApply extends ClusterVerb {
       throw CommandException
           .usage(GlobalOptions.REQUEST_ID + " cannot be used with " + FILE + ", which is already safe to retry.");
     parsed.requireFor(FILE, PRUNE);
-    SortedMap<String, PutPolicyRequest> wanted = new TreeMap<>();
+    SortedMap<String, PutPolicyRequest> desired = new TreeMap<>();
     if (files) {
-      wanted.putAll(PolicyFiles.read(console, parsed.values(FILE)));
+      desired.putAll(PolicyFiles.read(console, parsed.values(FILE)));
     } else {
       PutPolicyRequest policy = PolicyArguments.policy(parsed);
-      wanted.put(policy.name(), policy);
+      desired.put(policy.name(), policy);
     }
-    return client -> apply(client, parsed, console, wanted);
+    return client -> apply(client, parsed, console, desired);
   }
 
   private static int apply(SpikeClient client, Parsed parsed, Console console,
-      SortedMap<String, PutPolicyRequest> wanted) throws CommandException {
-    PolicyAdvice.give(client, List.copyOf(wanted.values()), parsed.has(STRICT), console);
-    List<Difference> differences = differences(client.policies("", ""), wanted, parsed.has(PRUNE));
+      SortedMap<String, PutPolicyRequest> desired) throws CommandException {
+    PolicyWarnings.check(client, List.copyOf(desired.values()), parsed.has(STRICT), console);
+    List<Difference> differences = differences(client.policies("", ""), desired, parsed.has(PRUNE));
     if (parsed.has(DRY_RUN)) {
       differences.forEach(difference -> print(console.out(), difference));
       Gaps gaps = new Gaps();
@@ -109,12 +109,12 @@ public final class PolicyApply extends ClusterVerb {
     List<Difference> deletions = differences.stream().filter(difference -> difference.after == null).toList();
     if (!deletions.isEmpty()) {
       deletions.forEach(difference -> print(console.out(), difference));
-      if (!Confirmation.given(parsed, console, "Delete " + deletions.size()
+      if (!Confirmation.confirm(parsed, console, "Delete " + deletions.size()
           + (deletions.size() == 1 ? " policy that is not in the files?" : " policies that are not in the files?")))
         return ExitCode.OK;
     }
     for (Difference difference : differences) {
-      carryOut(client, difference, console.out());
+      applyDifference(client, difference, console.out());
     }
     return ExitCode.OK;
   }
@@ -123,7 +123,7 @@ public final class PolicyApply extends ClusterVerb {
   private static boolean isAccepted(SpikeClient client, Parsed parsed, Console console, List<Difference> differences)
       throws CommandException {
     return simulate(client, parsed, console, differences, new Gaps()) == ExitCode.OK
-        || Confirmation.given(parsed, console, "Apply anyway?");
+        || Confirmation.confirm(parsed, console, "Apply anyway?");
   }
 
   private static int simulate(SpikeClient client, Parsed parsed, Console console, List<Difference> differences,
@@ -133,34 +133,34 @@ public final class PolicyApply extends ClusterVerb {
         .map(Objects::requireNonNull).toList();
     List<String> deleted = differences.stream().filter(difference -> difference.after == null).map(Difference::name)
         .toList();
-    List<Effect> effects = Rehearsal.effects(client, written, deleted, Rehearsal.since(parsed), gaps);
-    return Rehearsal.print(console, Format.HUMAN, effects, gaps);
+    List<Effect> effects = Simulation.effects(client, written, deleted, Simulation.since(parsed), gaps);
+    return Simulation.print(console, Format.HUMAN, effects, gaps);
   }
 
   /** Writes come before deletions, so that renaming a policy does not interrupt access. */
-  private static List<Difference> differences(List<PolicyDetails> inForce, SortedMap<String, PutPolicyRequest> wanted,
+  private static List<Difference> differences(List<PolicyDetails> stored, SortedMap<String, PutPolicyRequest> desired,
       boolean prune) {
     SortedMap<String, PolicyDetails> before = new TreeMap<>();
-    inForce.forEach(policy -> before.put(policy.name(), policy));
+    stored.forEach(policy -> before.put(policy.name(), policy));
     List<Difference> differences = new ArrayList<>();
-    wanted.forEach((name, policy) -> differences.add(new Difference(name, before.get(name), policy)));
+    desired.forEach((name, policy) -> differences.add(new Difference(name, before.get(name), policy)));
     if (prune) {
-      before.keySet().removeAll(wanted.keySet());
+      before.keySet().removeAll(desired.keySet());
       before.forEach((name, policy) -> differences.add(new Difference(name, policy, null)));
     }
     return differences;
   }
 
-  private static void carryOut(SpikeClient client, Difference difference, PrintStream out) {
+  private static void applyDifference(SpikeClient client, Difference difference, PrintStream out) {
     PutPolicyRequest after = difference.after;
     if (after == null) {
-      client.deletePolicy(difference.name, difference.seen());
+      client.deletePolicy(difference.name, difference.expectedVersion());
       out.println("Policy '" + difference.name + "' deleted");
       return;
     }
-    if (!difference.isNone()) {
+    if (!difference.isUnchanged()) {
       client.putPolicy(new PutPolicyRequest(after.name(), after.spiffeIdPattern(), after.pathPattern(),
-          after.permissions(), difference.seen()));
+          after.permissions(), difference.expectedVersion()));
     }
     out.println("Policy '" + difference.name + "' applied successfully");
   }
@@ -168,7 +168,7 @@ public final class PolicyApply extends ClusterVerb {
   private static void print(PrintStream out, Difference difference) {
     PolicyDetails before = difference.before;
     PutPolicyRequest after = difference.after;
-    if (difference.isNone()) {
+    if (difference.isUnchanged()) {
       out.print("  " + difference.name + "\n");
       return;
     }

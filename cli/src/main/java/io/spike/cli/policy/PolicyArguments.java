@@ -55,31 +55,31 @@ final class PolicyArguments {
   /**
    * Validates a policy's fields locally.
    *
-   * @param place an error prefix naming the source, ending in a colon; empty for the command line
+   * @param errorPrefix an error prefix naming the source, ending in a colon; empty for the command line
    */
   static PutPolicyRequest checked(String name, String spiffeIdPattern, String pathPattern, List<String> permissions,
-      String place) throws CommandException {
+      String errorPrefix) throws CommandException {
     List<String> words = new ArrayList<>();
     for (String permission : permissions) {
-      String word = permission(permission.strip(), place);
+      String word = permission(permission.strip(), errorPrefix);
       if (!words.contains(word))
         words.add(word);
     }
     @Nullable
-    String fault = Stream
+    String error = Stream
         .of(Fault.of(Validation.policyName(name)), Fault.of(Validation.spiffeIdPattern(spiffeIdPattern)),
             Fault.of(Validation.pathPattern(pathPattern)))
         .map(Fault::text).filter(text -> !text.isEmpty()).findFirst()
         .orElse(null);
-    if (fault != null)
-      throw CommandException.usage(place + fault + ".");
+    if (error != null)
+      throw CommandException.usage(errorPrefix + error + ".");
     return new PutPolicyRequest(name, spiffeIdPattern, pathPattern, words, OptionalLong.empty());
   }
 
   /** Returns the word; throws with SPIKE's message if it is not a permission. */
-  static String permission(String word, String place) throws CommandException {
+  static String permission(String word, String errorPrefix) throws CommandException {
     if (!WORDS.contains(word)) {
-      throw CommandException.usage(place + "[access_invalid_permission] invalid permission: '" + word
+      throw CommandException.usage(errorPrefix + "[access_invalid_permission] invalid permission: '" + word
           + "'. valid permissions: '" + String.join(", ", WORDS) + "'");
     }
     return word;

@@ -4,7 +4,7 @@ import io.spike.api.PutPolicyRequest;
 import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.connection.HomeDomain;
+import io.spike.cli.connection.ClusterTrustDomain;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -57,7 +57,7 @@ public final class PolicyCreate extends ClusterVerb {
         throw e;
       }
       console.out().println("Policy created successfully.");
-      PolicyAdvice.give(client, List.of(policy), false, console);
+      PolicyWarnings.check(client, List.of(policy), false, console);
       return ExitCode.OK;
     };
   }
@@ -70,7 +70,7 @@ public final class PolicyCreate extends ClusterVerb {
       throw CommandException.usage(TENANT + " must be a tenant name: 1 to 63 lowercase letters, digits and hyphens.");
     return PolicyArguments.checked(parsed.value(PolicyArguments.NAME, template.name(tenant)),
         parsed.value(PolicyArguments.SPIFFE_ID_PATTERN,
-            template.spiffeIdPattern(HomeDomain.of(parsed, console), tenant)),
+            template.spiffeIdPattern(ClusterTrustDomain.of(parsed, console), tenant)),
         parsed.value(PolicyArguments.PATH_PATTERN, template.pathPattern(tenant)),
         List.of(parsed.value(PolicyArguments.PERMISSIONS, template.permission()).split(",", -1)), "");
   }

@@ -29,7 +29,7 @@ public final class PolicyDelete extends ClusterVerb {
     String name = PolicyArguments.name(parsed);
     return client -> {
       PolicyDetails policy = client.policy(name);
-      if (!Confirmation.given(parsed, console, "Are you sure you want to delete policy '" + name + "'?"))
+      if (!Confirmation.confirm(parsed, console, "Are you sure you want to delete policy '" + name + "'?"))
         return ExitCode.OK;
       client.deletePolicy(name, policy.version() == 0 ? OptionalLong.empty() : OptionalLong.of(policy.version()));
       console.out().println("Policy deleted successfully.");

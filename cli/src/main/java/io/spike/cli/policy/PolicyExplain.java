@@ -56,22 +56,22 @@ public final class PolicyExplain extends ClusterVerb {
       if (parsed.value(flag, "").isEmpty())
         throw CommandException.usage(flag + " is required.");
     }
-    ExplainRequest question = new ExplainRequest(parsed.value(SPIFFE_ID, ""), parsed.value(PATH, ""),
+    ExplainRequest request = new ExplainRequest(parsed.value(SPIFFE_ID, ""), parsed.value(PATH, ""),
         PolicyArguments.permission(parsed.value(ACTION, ""), ""));
     Format format = Format.of(parsed);
     return client -> {
-      ExplainAnswer answer = client.explain(question);
-      print(console.out(), format, answer);
-      return answer.allowed() ? ExitCode.OK : ExitCode.DENIED;
+      ExplainAnswer response = client.explain(request);
+      print(console.out(), format, response);
+      return response.allowed() ? ExitCode.OK : ExitCode.DENIED;
     };
   }
 
-  private static void print(PrintStream out, Format format, ExplainAnswer answer) {
-    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.EXPLAIN_ANSWER.encode(answer)), () -> {
-      ExplainAnswer.PolicyVersion policy = answer.policy();
-      out.println((answer.allowed() ? "Allowed: " : "Denied: ") + answer.reason()
+  private static void print(PrintStream out, Format format, ExplainAnswer response) {
+    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.EXPLAIN_ANSWER.encode(response)), () -> {
+      ExplainAnswer.PolicyVersion policy = response.policy();
+      out.println((response.allowed() ? "Allowed: " : "Denied: ") + response.reason()
           + (policy == null ? "" : ", written at " + policy.position()));
-      answer.near().forEach(near -> out.print("  policy " + near.policy().name() + " version "
+      response.near().forEach(near -> out.print("  policy " + near.policy().name() + " version "
           + near.policy().version() + ", written at " + near.policy().position() + ", " + near.missing() + "\n"));
     });
   }

@@ -43,17 +43,17 @@ public final class PolicyFiles {
   private PolicyFiles() {}
 
   /** Returns at least one policy, by name. Errors, including duplicate names, name the file. */
-  static SortedMap<String, PutPolicyRequest> read(Console console, List<String> places) throws CommandException {
+  static SortedMap<String, PutPolicyRequest> read(Console console, List<String> sources) throws CommandException {
     SortedMap<String, PutPolicyRequest> policies = new TreeMap<>();
-    for (String place : places) {
-      for (YamlFile.Mapping mapping : mappings(console, place)) {
-        PutPolicyRequest policy = policy(mapping.place(), mapping.fields());
+    for (String source : sources) {
+      for (YamlFile.Mapping mapping : mappings(console, source)) {
+        PutPolicyRequest policy = policy(mapping.location(), mapping.fields());
         if (policies.put(policy.name(), policy) != null)
-          throw CommandException.usage(mapping.place() + ": policy '" + policy.name() + "' is defined more than once.");
+          throw CommandException.usage(mapping.location() + ": policy '" + policy.name() + "' is defined more than once.");
       }
     }
     if (policies.isEmpty())
-      throw CommandException.usage(String.join(", ", places) + ": no .yaml, .yml or .json files found.");
+      throw CommandException.usage(String.join(", ", sources) + ": no .yaml, .yml or .json files found.");
     return policies;
   }
 
@@ -67,7 +67,7 @@ public final class PolicyFiles {
       return List.of(path);
     Map<Path, Path> files = new LinkedHashMap<>();
     try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-      for (Path file : all.filter(PolicyFiles::isOfPolicies).sorted().toList()) {
+      for (Path file : all.filter(PolicyFiles::isPolicyFile).sorted().toList()) {
         files.putIfAbsent(file.toRealPath(), file);
       }
       return files.values();
@@ -78,15 +78,15 @@ public final class PolicyFiles {
     }
   }
 
-  private static boolean isOfPolicies(Path file) {
+  private static boolean isPolicyFile(Path file) {
     return file.toString().matches(".*\\.(yaml|yml|json)") && !Files.isDirectory(file);
   }
 
-  private static List<YamlFile.Mapping> mappings(Console console, String place) throws CommandException {
-    if (place.equals(STANDARD_INPUT))
-      return YamlFile.mappings(place, TextFile.read(place, console), "a policy");
+  private static List<YamlFile.Mapping> mappings(Console console, String source) throws CommandException {
+    if (source.equals(STANDARD_INPUT))
+      return YamlFile.mappings(source, TextFile.read(source, console), "a policy");
     List<YamlFile.Mapping> mappings = new ArrayList<>();
-    for (Path file : files(console.directory().resolve(place), place)) {
+    for (Path file : files(console.directory().resolve(source), source)) {
       try {
         long size = Files.size(file);
         if (size > MAX_BYTES)

@@ -47,19 +47,19 @@ public final class PolicyLint extends ClusterVerb {
     Format format = Format.of(parsed);
     String tenant = parsed.value(TENANT, "");
     return client -> {
-      LintAnswer answer = client.lint(tenant, policies);
-      print(console, format, answer);
-      return answer.findings().isEmpty() ? ExitCode.OK : ExitCode.USAGE;
+      LintAnswer response = client.lint(tenant, policies);
+      print(console, format, response);
+      return response.findings().isEmpty() ? ExitCode.OK : ExitCode.USAGE;
     };
   }
 
-  private static void print(Console console, Format format, LintAnswer answer) {
+  private static void print(Console console, Format format, LintAnswer response) {
     PrintStream out = console.out();
-    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.LINT_ANSWER.encode(answer)), () -> {
-      answer.findings()
+    new Renderer(out, format).print(RawJson.of(PolicyCheckCodecs.LINT_ANSWER.encode(response)), () -> {
+      response.findings()
           .forEach(finding -> out.println(finding.policy() + ": " + finding.rule() + ": " + finding.text()));
-      if (answer.unchecked() > 0)
-        console.hint("the 'unused' check was skipped for " + answer.unchecked()
+      if (response.unchecked() > 0)
+        console.hint("the 'unused' check was skipped for " + response.unchecked()
             + " policies: there are too many policies and secrets");
     });
   }

@@ -40,7 +40,7 @@ public final class PolicyList extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    parsed.refuseTogether(PolicyArguments.PATH_PATTERN, PolicyArguments.SPIFFE_ID_PATTERN);
+    parsed.rejectTogether(PolicyArguments.PATH_PATTERN, PolicyArguments.SPIFFE_ID_PATTERN);
     Format format = Format.of(parsed);
     String id = parsed.value(PolicyArguments.SPIFFE_ID_PATTERN, "");
     String path = parsed.value(PolicyArguments.PATH_PATTERN, "");

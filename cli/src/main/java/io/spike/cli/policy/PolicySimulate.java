@@ -24,7 +24,7 @@ public final class PolicySimulate extends ClusterVerb {
 
   @Override
   protected Command declare() {
-    return Format.addLongTo(Rehearsal.addTo(Command.named("simulate", "",
+    return Format.addLongTo(Simulation.addTo(Command.named("simulate", "",
         "Show who would gain or lose access after a policy change, based on recent requests.",
         "Changes nothing. Exits with 10 if any access would change, otherwise with 9 if audit records were\n"
             + "unavailable, otherwise with 0." + "\n\nExamples:" + "\n  spike policy simulate -f policies/ --since 7d"
@@ -33,7 +33,7 @@ public final class PolicySimulate extends ClusterVerb {
             Flag.value("FILE", "policy file, or directory of .yaml, .yml and .json files; repeatable", "-f", FILE)
                 .repeatable())
         .with(
-            Flag.value("NAME", "simulate deleting this policy; repeatable", Rehearsal.WITHOUT).repeatable())));
+            Flag.value("NAME", "simulate deleting this policy; repeatable", Simulation.WITHOUT).repeatable())));
   }
 
   @Override
@@ -42,15 +42,15 @@ public final class PolicySimulate extends ClusterVerb {
     Format format = Format.of(parsed);
     if (format == Format.YAML)
       throw CommandException.usage("this command does not support YAML; use --format json for one object per line.");
-    List<String> deleted = parsed.values(Rehearsal.WITHOUT);
+    List<String> deleted = parsed.values(Simulation.WITHOUT);
     if (!parsed.has(FILE) && deleted.isEmpty())
       throw CommandException
-          .usage("specify changed policies with " + FILE + ", or deleted policies with " + Rehearsal.WITHOUT + ".");
+          .usage("specify changed policies with " + FILE + ", or deleted policies with " + Simulation.WITHOUT + ".");
     List<PutPolicyRequest> written = parsed.has(FILE) ? read(parsed, console) : List.of();
-    Instant since = Rehearsal.since(parsed);
+    Instant since = Simulation.since(parsed);
     return client -> {
       Gaps gaps = new Gaps();
-      return Rehearsal.print(console, format, Rehearsal.effects(client, written, deleted, since, gaps), gaps);
+      return Simulation.print(console, format, Simulation.effects(client, written, deleted, since, gaps), gaps);
     };
   }
 

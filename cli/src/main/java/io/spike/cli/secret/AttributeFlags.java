@@ -68,7 +68,7 @@ final class AttributeFlags {
         EXPIRATION_DATE)) {
       if (parsed.has(flag)) {
         // A second run would read another revision, and so send a different request.
-        parsed.refuseTogether(flag, GlobalOptions.REQUEST_ID);
+        parsed.rejectTogether(flag, GlobalOptions.REQUEST_ID);
         return Optional.of(new AttributeFlags(parsed));
       }
     }
@@ -95,7 +95,7 @@ final class AttributeFlags {
 
   private static @Nullable Instant time(Parsed parsed, String flag, Instant now) throws CommandException {
     String text = parsed.value(flag, "none");
-    return text.equals("none") ? null : Moment.ahead(flag, text, now);
+    return text.equals("none") ? null : Moment.parseFuture(flag, text, now);
   }
 
   SecretAttributes applyTo(SecretAttributes old) {

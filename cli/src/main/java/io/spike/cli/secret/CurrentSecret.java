@@ -56,9 +56,9 @@ public record CurrentSecret(SecretInfo info, RawJson data) implements AutoClosea
 
   /** Applies the server's rule for new paths while planning, so that a dry run and a batch fail before any write. */
   public static void requireWritable(String path, SecretInfo existing) throws CommandException {
-    String fault = existing.revision().equals(SecretInfo.ABSENT) ? Validation.newSecretPath(path) : null;
-    if (fault != null)
-      throw CommandException.usage("cannot create '" + path + "': " + fault + ".");
+    String error = existing.revision().equals(SecretInfo.ABSENT) ? Validation.newSecretPath(path) : null;
+    if (error != null)
+      throw CommandException.usage("cannot create '" + path + "': " + error + ".");
   }
 
   @Override

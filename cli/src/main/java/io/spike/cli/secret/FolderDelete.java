@@ -23,7 +23,7 @@ record FolderDelete(String prefix, Parsed parsed, Console console) implements Cl
       paths.forEach(path -> console.out().println("would delete " + path));
       return ExitCode.OK;
     }
-    if (!Confirmation.given(parsed, console,
+    if (!Confirmation.confirm(parsed, console,
         "Delete all versions of " + Folders.count(paths.size()) + " under " + prefix + "?"))
       return ExitCode.OK;
     for (int done = 0; done < paths.size(); done++) {

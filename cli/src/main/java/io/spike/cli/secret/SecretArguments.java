@@ -20,9 +20,9 @@ final class SecretArguments {
 
   /** Validates a path by the server's rules. */
   static String path(String path) throws CommandException {
-    String fault = Validation.secretPath(path);
-    if (fault != null)
-      throw CommandException.usage("Invalid secret path: " + fault + ".");
+    String error = Validation.secretPath(path);
+    if (error != null)
+      throw CommandException.usage("Invalid secret path: " + error + ".");
     return path;
   }
 
@@ -38,8 +38,8 @@ final class SecretArguments {
 
   static List<Long> versions(Parsed parsed) throws CommandException {
     List<Long> versions = new ArrayList<>();
-    for (String part : parsed.value(VERSIONS, "0").split(",", -1)) {
-      versions.add(oneOf(part));
+    for (String text : parsed.value(VERSIONS, "0").split(",", -1)) {
+      versions.add(parseVersion(text));
     }
     return versions;
   }
@@ -52,23 +52,23 @@ final class SecretArguments {
 
   /** The expected current version; empty for any. */
   static OptionalLong cas(Parsed parsed) throws CommandException {
-    return parsed.has(CAS) ? OptionalLong.of(oneOf(parsed.value(CAS, ""))) : OptionalLong.empty();
+    return parsed.has(CAS) ? OptionalLong.of(parseVersion(parsed.value(CAS, ""))) : OptionalLong.empty();
   }
 
   /** The version that {@code flag} names; 0 without the flag. */
   static long version(Parsed parsed, String flag) throws CommandException {
-    return oneOf(parsed.value(flag, "0"));
+    return parseVersion(parsed.value(flag, "0"));
   }
 
-  private static long oneOf(String part) throws CommandException {
+  private static long parseVersion(String text) throws CommandException {
     long version;
     try {
-      version = Long.parseLong(part.strip());
+      version = Long.parseLong(text.strip());
     } catch (NumberFormatException _) {
-      throw CommandException.usage("Invalid version number: " + part);
+      throw CommandException.usage("Invalid version number: " + text);
     }
     if (version < 0)
-      throw CommandException.usage("Negative version number: " + part);
+      throw CommandException.usage("Negative version number: " + text);
     return version;
   }
 

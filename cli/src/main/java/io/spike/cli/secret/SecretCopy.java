@@ -60,7 +60,7 @@ public final class SecretCopy extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return parsed.has(Folders.RECURSIVE);
   }
 

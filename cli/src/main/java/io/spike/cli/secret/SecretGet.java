@@ -6,7 +6,7 @@ import io.spike.cli.command.Console;
 import io.spike.cli.command.ReadArguments;
 import io.spike.cli.command.VersionArgument;
 import io.spike.cli.env.Variables;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -76,7 +76,7 @@ public final class SecretGet extends ClusterVerb {
     long version = VersionArgument.of(parsed);
     String name = parsed.value(FORMAT, "");
     if (parsed.has(TYPED)) {
-      parsed.refuseTogether(TYPED, RAW, BASE64, Variables.ENV_NAMES);
+      parsed.rejectTogether(TYPED, RAW, BASE64, Variables.ENV_NAMES);
       return new TypedGet(paths, several, version, key, TypedGet.format(name), parsed.value(OUT, ""), console);
     }
     if (name.equals(ENV) || name.equals(DOTENV) || name.equals(DOCKER_ENV)) {
@@ -134,8 +134,8 @@ public final class SecretGet extends ClusterVerb {
     };
   }
 
-  private static @Nullable String key(Parsed parsed, List<String> behindPath) throws CommandException {
-    String argument = behindPath.isEmpty() ? null : behindPath.getFirst();
+  private static @Nullable String key(Parsed parsed, List<String> afterPath) throws CommandException {
+    String argument = afterPath.isEmpty() ? null : afterPath.getFirst();
     if (argument != null && argument.isEmpty())
       throw CommandException.usage("the key is empty; is a shell variable unset? Omit it to print the whole secret.");
     if (!parsed.has(KEY))
@@ -176,6 +176,6 @@ public final class SecretGet extends ClusterVerb {
   }
 
   private static void write(byte[] bytes, Parsed parsed, Console console) throws CommandException {
-    Target.writeAll(parsed.value(OUT, ""), console, bytes);
+    OutputTarget.writeAll(parsed.value(OUT, ""), console, bytes);
   }
 }

@@ -67,7 +67,7 @@ public final class SecretList extends ClusterVerb {
     boolean deep = find || arguments.isEmpty() || parsed.has(ALL_BELOW);
     String folder = find || argument.isEmpty() || argument.endsWith("/") ? argument : argument + "/";
     if (SecretSearch.isRequested(parsed)) {
-      parsed.refuseTogether(DELETED, AttributeFlags.TYPE, SecretSearch.SELECTOR, SecretSearch.EXPIRES_WITHIN);
+      parsed.rejectTogether(DELETED, AttributeFlags.TYPE, SecretSearch.SELECTOR, SecretSearch.EXPIRES_WITHIN);
       return SecretSearch.of(folder, parsed, console);
     }
     boolean deleted = parsed.has(DELETED);

@@ -68,8 +68,8 @@ public final class SecretMetadataGet extends ClusterVerb {
       Set<Long> known = details.versions().stream().map(Version::number).collect(Collectors.toSet());
       long oldest = details.versions().reversed().stream().filter(one -> one.state() == State.LIVE)
           .mapToLong(Version::number).findFirst().orElse(0);
-      boolean newestAlone = known.size() == Limits.MAX_VERSIONS_DESCRIBED;
-      if (newestAlone && details.currentVersion() != 0) {
+      boolean truncated = known.size() == Limits.MAX_VERSIONS_DESCRIBED;
+      if (truncated && details.currentVersion() != 0) {
         // This call has fewer details but covers all versions. It fails if no version is live.
         SecretMetadataAnswer all = client.metadata(path, 0);
         known.addAll(all.versions().keySet());
@@ -77,7 +77,7 @@ public final class SecretMetadataGet extends ClusterVerb {
       }
       if (version != 0 && !known.contains(version))
         throw new CommandException(ExitCode.NOT_FOUND, "Resource not found.");
-      if (newestAlone)
+      if (truncated)
         console.notice("showing only the newest " + Limits.MAX_VERSIONS_DESCRIBED + " versions");
       print(console.out(), format, details, oldest, time(client.options().asOf()));
       return ExitCode.OK;

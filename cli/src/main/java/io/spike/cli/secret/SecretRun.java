@@ -50,14 +50,14 @@ public final class SecretRun extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     List<String> arguments = parsed.arguments(0, Integer.MAX_VALUE);
-    int paths = arguments.size() - parsed.behindDashes();
+    int paths = arguments.size() - parsed.argumentsAfterDashes();
     if (paths == 0 || paths == arguments.size())
       throw CommandException
           .usage("specify secret paths, then -- and the program, for example: spike run app/db -- ./server --port 80");
     for (String path : arguments.subList(0, paths)) {
       SecretArguments.path(path);
     }
-    ProcessExec successor = Platform.LINUX ? new ProcessExec() : null;
+    ProcessExec exec = Platform.LINUX ? new ProcessExec() : null;
     return client -> {
       try (Variables variables = new Variables(parsed, console)) {
         for (String path : arguments.subList(0, paths)) {
@@ -78,9 +78,9 @@ public final class SecretRun extends ClusterVerb {
         client.close();
         console.out().flush();
         List<String> program = arguments.subList(paths, arguments.size());
-        if (successor == null)
+        if (exec == null)
           return ChildProgram.run(program, set, unset);
-        throw successor.become(program, set, unset);
+        throw exec.exec(program, set, unset);
       }
     };
   }

@@ -59,7 +59,7 @@ record SecretSearch(String folder, @Nullable SecretType type, String selector, S
 
   private SearchSecretsRequest request(Instant now) throws CommandException {
     return new SearchSecretsRequest(folder, type, selector,
-        within.isEmpty() ? null : Moment.ahead(EXPIRES_WITHIN, within, now), "", 0);
+        within.isEmpty() ? null : Moment.parseFuture(EXPIRES_WITHIN, within, now), "", 0);
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class SecretVersions extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return parsed.has(Folders.RECURSIVE);
   }
 
@@ -75,7 +75,7 @@ public final class SecretVersions extends ClusterVerb {
     String path = SecretArguments.path(parsed.arguments(1, 1).getFirst());
     parsed.requireFor(Folders.RECURSIVE, Folders.DRY_RUN, "--yes");
     if (parsed.has(Folders.RECURSIVE)) {
-      parsed.refuseTogether(Folders.RECURSIVE, "--versions", "--cas");
+      parsed.rejectTogether(Folders.RECURSIVE, "--versions", "--cas");
       Folders.rejectRequestId(parsed);
       return new FolderDelete(Folders.prefix(path), parsed, console);
     }

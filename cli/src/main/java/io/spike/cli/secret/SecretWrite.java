@@ -80,7 +80,7 @@ public final class SecretWrite extends ClusterVerb {
     Map<String, byte[]> generated = GeneratedValues.of(parsed);
     Optional<AttributeFlags> flags = AttributeFlags.of(parsed);
     if (parsed.has(JSON)) {
-      parsed.refuseTogether(JSON, ENV_FILE, GeneratedValues.GENERATE, REMOVE, LITERAL, RAW);
+      parsed.rejectTogether(JSON, ENV_FILE, GeneratedValues.GENERATE, REMOVE, LITERAL, RAW);
       if (arguments.size() > 1)
         throw CommandException.usage(JSON + " cannot be used with key=value arguments.");
       byte[] json = JsonFile.object(parsed.value(JSON, ""), console);
@@ -103,9 +103,9 @@ public final class SecretWrite extends ClusterVerb {
     }
     return client -> {
       try (WriteSecretRequest request = new WriteSecretRequest(path, values, patch, removed, cas)) {
-        WriteSecretAnswer answer = client.write(request);
+        WriteSecretAnswer response = client.write(request);
         console.out().println("OK");
-        tell(answer, console);
+        printWarnings(response, console);
       }
       return ExitCode.OK;
     };
@@ -114,9 +114,9 @@ public final class SecretWrite extends ClusterVerb {
   private static Call writeJson(WriteJsonRequest request, Console console) {
     return client -> {
       try (request) {
-        WriteSecretAnswer answer = client.writeJson(request);
+        WriteSecretAnswer response = client.writeJson(request);
         console.out().println("OK");
-        tell(answer, console);
+        printWarnings(response, console);
       }
       return ExitCode.OK;
     };
@@ -127,25 +127,25 @@ public final class SecretWrite extends ClusterVerb {
       try (RawJson data = RawJson.of(json)) {
         AttributeUpdate.Written written = new AttributeUpdate(client, path, flags, console).writeWith(data, cas);
         console.out().println("OK");
-        warnOfLostKeys(written.version(), written.lostKeys(), console);
+        warnAboutDroppedKeys(written.version(), written.lostKeys(), console);
       }
       return ExitCode.OK;
     };
   }
 
-  private static void warnOfLostKeys(long version, List<String> keys, Console console) {
+  private static void warnAboutDroppedKeys(long version, List<String> keys, Console console) {
     if (!keys.isEmpty())
       console.notice("version " + version + " drops these keys of the previous version: " + String.join(", ", keys)
           + " (use 'spike secret patch' to keep other keys)");
   }
 
-  private static void tell(WriteSecretAnswer answer, Console console) {
-    warnOfLostKeys(answer.version(), answer.lostKeys(), console);
-    if (!answer.warning().isEmpty())
-      console.notice(answer.warning());
-    if (!answer.missingKeys().isEmpty())
-      console.notice("keys to remove were not found: " + String.join(", ", answer.missingKeys()));
-    for (String neighbour : answer.neighbours()) {
+  private static void printWarnings(WriteSecretAnswer response, Console console) {
+    warnAboutDroppedKeys(response.version(), response.lostKeys(), console);
+    if (!response.warning().isEmpty())
+      console.notice(response.warning());
+    if (!response.missingKeys().isEmpty())
+      console.notice("keys to remove were not found: " + String.join(", ", response.missingKeys()));
+    for (String neighbour : response.neighbours()) {
       console.notice("another secret has a path that differs only in slashes: " + neighbour);
     }
   }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.api.wire.RawJson;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.output.Format;
@@ -57,7 +57,7 @@ record TypedGet(List<String> paths, boolean byPath, long version, @Nullable Stri
   }
 
   private void print(Object document) throws CommandException {
-    try (Target target = Target.of(file, console)) {
+    try (OutputTarget target = OutputTarget.of(file, console)) {
       PrintStream out = new PrintStream(target, false, UTF_8);
       new Renderer(out, format, Renderer.Style.SECRET).print(document, () -> {});
       if (out.checkError())

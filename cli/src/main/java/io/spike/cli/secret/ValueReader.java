@@ -29,7 +29,7 @@ final class ValueReader {
   private final Console console;
   private final boolean literal;
   private final boolean raw;
-  private @Nullable String fromInput;
+  private @Nullable String stdinKey;
   private boolean onCommandLine;
 
   /**
@@ -50,7 +50,7 @@ final class ValueReader {
     Map<String, byte[]> values = new LinkedHashMap<>();
     for (String file : envFiles) {
       if (file.equals("-"))
-        takeInput("-");
+        claimStdin("-");
       merge(values, file, EnvFile.read(file, console));
     }
     Map<String, byte[]> explicit = new LinkedHashMap<>();
@@ -62,7 +62,7 @@ final class ValueReader {
         continue;
       }
       if (equals < 0 && !literal && pair.equals("-")) {
-        takeInput("-");
+        claimStdin("-");
         merge(values, "-", JsonFile.read("-", console));
         continue;
       }
@@ -84,9 +84,9 @@ final class ValueReader {
     values.putAll(generated);
     if (onCommandLine)
       warn();
-    byte[] read = fromInput == null ? null : values.get(fromInput);
+    byte[] read = stdinKey == null ? null : values.get(stdinKey);
     if (read != null && read.length == 0)
-      console.notice("standard input was empty, so '" + fromInput + "' is empty; use --literal to store a dash");
+      console.notice("standard input was empty, so '" + stdinKey + "' is empty; use --literal to store a dash");
     return SecretValues.owning(values);
   }
 
@@ -119,20 +119,20 @@ final class ValueReader {
     return Utf8.encode(text);
   }
 
-  private void takeInput(String key) throws CommandException {
-    if (fromInput != null) {
-      throw CommandException.usage("'" + fromInput + "' and '" + key
+  private void claimStdin(String key) throws CommandException {
+    if (stdinKey != null) {
+      throw CommandException.usage("'" + stdinKey + "' and '" + key
           + "' cannot both be read from standard input; use --literal to store a dash.");
     }
-    fromInput = key;
+    stdinKey = key;
   }
 
   private byte[] standardInput(String key) throws CommandException {
-    takeInput(key);
-    Optional<byte[]> typed = console.hiddenLines("Value of '" + key + "' (hidden; finish with Enter and Ctrl-D): ");
+    claimStdin(key);
+    Optional<byte[]> typed = console.readHiddenLines("Value of '" + key + "' (hidden; finish with Enter and Ctrl-D): ");
     if (typed.isPresent())
       return text(key, raw ? typed.get() : withoutEmptyLines(typed.get()));
-    if (console.isTyped())
+    if (console.isStdinTerminal())
       console
           .hint("type the value of '" + key + "', then Ctrl-D on an empty line; use --literal to store a dash");
     try {
@@ -168,13 +168,13 @@ final class ValueReader {
   }
 
   @FunctionalInterface
-  private interface Reading {
+  private interface Reader {
     byte[] from(InputStream in) throws IOException, CommandException;
   }
 
-  private byte[] fromFile(String key, String name, Reading reading) throws CommandException {
+  private byte[] fromFile(String key, String name, Reader reader) throws CommandException {
     try (InputStream in = Files.newInputStream(console.directory().resolve(name))) {
-      return reading.from(in);
+      return reader.from(in);
     } catch (NoSuchFileException _) {
       throw CommandException.usage("the file '" + name + "' for key '" + key
           + "' does not exist; use --literal to store a value that starts with @.");

@@ -81,11 +81,11 @@ final class AdmissionInspection {
     return faults;
   }
 
-  private Set<String> names(String type, Predicate<KubeObject> wanted) throws CommandException {
+  private Set<String> names(String type, Predicate<KubeObject> filter) throws CommandException {
     Set<String> names = new HashSet<>();
     if (types.contains(type)) {
       kubectl.forEach(type, object -> {
-        if (wanted.test(object))
+        if (filter.test(object))
           names.add(object.name());
       });
     }

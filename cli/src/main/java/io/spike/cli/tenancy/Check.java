@@ -26,16 +26,16 @@ enum Check {
   POLICY_CROSSES_TENANTS("policy-crosses-tenants", "isolation", 1,
       "start pathPattern with ^tenants/<name>/, or delete the policy") {
     @Override
-    List<String> faults(Seen seen) {
-      return seen.findings("crosses-tenants");
+    List<String> faults(StoreState store) {
+      return store.findings("crosses-tenants");
     }
   },
   /** No system or tenant policy matches more identities or paths than it appears to. */
   POLICY_LOOSE_PATTERN("policy-loose-pattern", "isolation", 1,
       "start patterns with ^, end them with $ or .*, and escape dots as \\.") {
     @Override
-    List<String> faults(Seen seen) {
-      return Stream.concat(seen.findings("unanchored").stream(), seen.findings("unescaped-dot").stream()).distinct()
+    List<String> faults(StoreState store) {
+      return Stream.concat(store.findings("unanchored").stream(), store.findings("unescaped-dot").stream()).distinct()
           .toList();
     }
   },
@@ -43,13 +43,13 @@ enum Check {
   FOREIGN_IDENTITY_ALLOWED("foreign-identity-allowed", "isolation", 1,
       "find the policy with 'spike policy explain', and restrict its spiffeidPattern to the tenant") {
     @Override
-    List<String> faults(Seen seen) {
+    List<String> faults(StoreState store) {
       List<String> faults = new ArrayList<>();
-      for (TenantDetails tenant : seen.tenants) {
-        List<String> paths = seen.paths(tenant);
-        for (String who : List.of("/tenant/" + seen.other(tenant) + "/workload/tenancy-check", "/tenancy-check")) {
-          seen.access(who, paths, "read").ifPresent(faults::add);
-          seen.access(who, paths, "write").or(() -> seen.access(who, paths, "put")).ifPresent(faults::add);
+      for (TenantDetails tenant : store.tenants) {
+        List<String> paths = store.paths(tenant);
+        for (String idPath : List.of("/tenant/" + store.other(tenant) + "/workload/tenancy-check", "/tenancy-check")) {
+          store.access(idPath, paths, "read").ifPresent(faults::add);
+          store.access(idPath, paths, "write").or(() -> store.access(idPath, paths, "put")).ifPresent(faults::add);
         }
       }
       return faults;
@@ -59,32 +59,32 @@ enum Check {
   TENANT_WITHOUT_STORAGE_LIMIT("tenant-without-storage-limit", "fairness", 1,
       "spike tenant update NAME --limit bytes=N") {
     @Override
-    List<String> faults(Seen seen) {
-      return seen.without(TenantLimit.BYTES);
+    List<String> faults(StoreState store) {
+      return store.without(TenantLimit.BYTES);
     }
   },
   /** No tenant can monopolize the nodes. */
   TENANT_WITHOUT_REQUEST_LIMIT("tenant-without-request-limit", "fairness", 2,
       "spike tenant update NAME --limit requests=N") {
     @Override
-    List<String> faults(Seen seen) {
-      return seen.without(TenantLimit.REQUESTS);
+    List<String> faults(StoreState store) {
+      return store.without(TenantLimit.REQUESTS);
     }
   },
   /** Operators need a grant to read values. */
   TENANT_OPEN_TO_OPERATORS("tenant-open-to-operators", "operators", 3, "spike tenant close NAME") {
     @Override
-    List<String> faults(Seen seen) {
-      return seen.tenants.stream().filter(tenant -> !tenant.closedToOperator()).map(TenantDetails::name).toList();
+    List<String> faults(StoreState store) {
+      return store.tenants.stream().filter(tenant -> !tenant.closedToOperator()).map(TenantDetails::name).toList();
     }
   },
   /** No break-glass grant is still active. */
   GRANT_IN_FORCE("grant-in-force", "operators", 3,
       "spike tenant break-glass NAME --reason done --for 0s, once it is no longer needed") {
     @Override
-    List<String> faults(Seen seen) {
-      return seen.tenants.stream().filter(TenantDetails::closedToOperator).map(TenantDetails::name)
-          .filter(name -> seen.client.tenants().grants(name).stream().limit(1).map(Grant::until)
+    List<String> faults(StoreState store) {
+      return store.tenants.stream().filter(TenantDetails::closedToOperator).map(TenantDetails::name)
+          .filter(name -> store.client.tenants().grants(name).stream().limit(1).map(Grant::until)
               .anyMatch(until -> until.isAfter(Instant.now())))
           .toList();
     }
@@ -93,8 +93,8 @@ enum Check {
   OPERATOR_POLICY_IN_CLOSED_TENANT("operator-policy-in-closed-tenant", "operators", 3,
       "as the tenant's pilot, run 'spike policy delete NAME', and recreate the policy if it is needed") {
     @Override
-    List<String> faults(Seen seen) {
-      return seen.findings("operator-written");
+    List<String> faults(StoreState store) {
+      return store.findings("operator-written");
     }
   };
 
@@ -120,7 +120,7 @@ enum Check {
    * @param tenants all except erased ones
    * @param findings lint findings for system and tenant policies
    */
-  record Seen(SpikeClient client, String trustDomain, List<TenantDetails> tenants, List<Finding> findings) {
+  record StoreState(SpikeClient client, String trustDomain, List<TenantDetails> tenants, List<Finding> findings) {
 
     private List<String> findings(String rule) {
       return findings.stream().filter(finding -> finding.rule().equals(rule)).map(Finding::policy).distinct().toList();
@@ -153,14 +153,14 @@ enum Check {
     }
 
     /** Describes the first of {@code paths} on which the identity may perform the action. */
-    private Optional<String> access(String who, List<String> paths, String action) {
-      return paths.stream().filter(path -> mayReach(who, path, action)).findFirst()
-          .map(path -> who + " may " + action + " " + path);
+    private Optional<String> access(String idPath, List<String> paths, String action) {
+      return paths.stream().filter(path -> isAllowed(idPath, path, action)).findFirst()
+          .map(path -> idPath + " may " + action + " " + path);
     }
 
-    private boolean mayReach(String who, String path, String action) {
+    private boolean isAllowed(String idPath, String path, String action) {
       try {
-        return client.explain(new ExplainRequest("spiffe://" + trustDomain + who, path, action)).allowed();
+        return client.explain(new ExplainRequest("spiffe://" + trustDomain + idPath, path, action)).allowed();
       } catch (SpikeException e) {
         // While a node does not know this permission, no policy can grant it.
         if (action.equals("put") && e.kind() == SpikeException.Kind.INVALID)
@@ -182,7 +182,7 @@ enum Check {
   }
 
   /** The names of the violations; empty if the check passes. */
-  abstract List<String> faults(Seen seen);
+  abstract List<String> faults(StoreState store);
 
   String id() {
     return id;

@@ -19,7 +19,7 @@ final class StoreChecks {
     // An erased tenant serves no requests and cannot be changed.
     List<TenantDetails> tenants = client.tenants().list().stream().filter(tenant -> !tenant.state().equals(ERASED))
         .toList();
-    Check.Seen seen = new Check.Seen(client, trustDomain, tenants, findings(client, tenants));
+    Check.StoreState seen = new Check.StoreState(client, trustDomain, tenants, findings(client, tenants));
     Stream<CheckResult> results = Arrays.stream(Check.values()).filter(check -> check.level() <= level)
         .map(check -> new CheckResult(check.id(), check.category(), check.level(), check.faults(seen), check.advice()));
     return Stream.concat(results, IssuerChecks.run(client, tenants).stream()).toList();

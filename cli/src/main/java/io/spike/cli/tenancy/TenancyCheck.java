@@ -4,7 +4,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.command.Verb;
-import io.spike.cli.connection.HomeDomain;
+import io.spike.cli.connection.ClusterTrustDomain;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Flag;
@@ -23,9 +23,9 @@ public final class TenancyCheck implements Verb {
   private static final String KUBECONFIG = "--kubeconfig";
   private static final String KUBE_CONTEXT = "--kube-context";
   private static final String OPERATOR = "--operator";
-  private static final int HIGHEST = 3;
+  private static final int MAX_LEVEL = 3;
 
-  private final Verb store = new OfStore();
+  private final Verb store = new StoreCheckCommand();
 
   @Override
   public Command command() {
@@ -41,7 +41,7 @@ public final class TenancyCheck implements Verb {
     if (parsed.has(GlobalOptions.CONTEXT))
       throw CommandException
           .usage("--context selects a SPIKE cluster; with " + KUBERNETES + ", use " + KUBE_CONTEXT + ".");
-    parsed.refuseTogether(KUBERNETES, "--addr", GlobalOptions.REQUEST_ID);
+    parsed.rejectTogether(KUBERNETES, "--addr", GlobalOptions.REQUEST_ID);
     int level = level(parsed);
     Format format = Format.of(parsed);
     List<String> flags = new ArrayList<>();
@@ -57,14 +57,14 @@ public final class TenancyCheck implements Verb {
 
   private static int level(Parsed parsed) throws CommandException {
     int level = parsed.number(LEVEL);
-    if (level < 1 || level > HIGHEST)
-      throw CommandException.usage(LEVEL + " must be between 1 and " + HIGHEST + ", not " + level + ".");
+    if (level < 1 || level > MAX_LEVEL)
+      throw CommandException.usage(LEVEL + " must be between 1 and " + MAX_LEVEL + ", not " + level + ".");
     return level;
   }
 
-  private static final class OfStore extends ClusterVerb {
+  private static final class StoreCheckCommand extends ClusterVerb {
 
-    OfStore() {
+    StoreCheckCommand() {
       super(false);
     }
 
@@ -90,7 +90,7 @@ public final class TenancyCheck implements Verb {
     protected Call prepare(Parsed parsed, Console console) throws CommandException {
       int level = level(parsed);
       Format format = Format.of(parsed);
-      String trustDomain = HomeDomain.of(parsed, console);
+      String trustDomain = ClusterTrustDomain.of(parsed, console);
       return client -> CheckResult.report(console.out(), format, StoreChecks.run(client, trustDomain, level));
     }
   }

@@ -100,10 +100,10 @@ public final class TenantManifests implements Verb {
     return namespaces;
   }
 
-  private static List<String> groups(Parsed parsed, String flag, Profile profile, String otherwise)
+  private static List<String> groups(Parsed parsed, String flag, Profile profile, String defaultValue)
       throws CommandException {
     if (!parsed.has(flag))
-      return List.of(otherwise);
+      return List.of(defaultValue);
     if (!profile.hasApiAccess())
       throw CommandException
           .usage(flag + " has no effect with the profile " + profile.id() + ", which grants no API access.");

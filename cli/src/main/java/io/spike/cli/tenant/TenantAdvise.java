@@ -22,25 +22,25 @@ public final class TenantAdvise implements Verb {
         .named("advise", "",
             "Recommend how to isolate tenants: separate deployments, tenant administrators or policies.",
             "Each flag answers one question with yes or no. Prompts for any other answer that it needs.")
-        .with(answer("do tenants require complete administrative isolation?", ISOLATION))
-        .with(answer("are they external customers or competitors?", EXTERNAL))
-        .with(answer("is a trusted central operator acceptable?", OPERATOR));
+        .with(yesNoFlag("do tenants require complete administrative isolation?", ISOLATION))
+        .with(yesNoFlag("are they external customers or competitors?", EXTERNAL))
+        .with(yesNoFlag("is a trusted central operator acceptable?", OPERATOR));
   }
 
-  private static Flag answer(String question, String name) {
+  private static Flag yesNoFlag(String question, String name) {
     return Flag.value("yes|no", question, name).withChoices("yes", "no");
   }
 
   @Override
   public int run(Parsed parsed, Console console) throws CommandException {
     parsed.arguments(0, 0);
-    console.out().print(yes(parsed, console, ISOLATION, "Do tenants require complete administrative isolation?")
-        ? yes(parsed, console, EXTERNAL, "Are they external customers or competitors?")
+    console.out().print(isYes(parsed, console, ISOLATION, "Do tenants require complete administrative isolation?")
+        ? isYes(parsed, console, EXTERNAL, "Are they external customers or competitors?")
             ? "Use one deployment per tenant. 'spike tenant spire-entries NAME' prints its SPIRE "
                 + "registration entries.\n"
             : "Use one deployment with a scoped pilot per tenant, closed to operators. Register the pilot "
                 + "with\n'spike tenant spire-entries NAME --shared', then run 'spike tenant close NAME'.\n"
-        : yes(parsed, console, OPERATOR, "Is a trusted central operator acceptable?")
+        : isYes(parsed, console, OPERATOR, "Is a trusted central operator acceptable?")
             ? "Use one deployment and isolate tenants with policies: 'spike policy create --template "
                 + "tenant-workload-read --tenant NAME'.\n"
             : "Use one deployment with a scoped pilot per tenant, closed to operators. Register the pilot "
@@ -49,28 +49,28 @@ public final class TenantAdvise implements Verb {
     return ExitCode.OK;
   }
 
-  private static boolean yes(Parsed parsed, Console console, String flag, String question) throws CommandException {
-    String answer = parsed.has(flag) ? parsed.value(flag, "") : asked(console, flag, question);
-    return switch (answer) {
+  private static boolean isYes(Parsed parsed, Console console, String flag, String question) throws CommandException {
+    String reply = parsed.has(flag) ? parsed.value(flag, "") : prompt(console, flag, question);
+    return switch (reply) {
       case "yes", "y" -> true;
       case "no", "n" -> false;
       default -> throw CommandException.usage(question + " Specify " + flag + " yes or " + flag + " no.");
     };
   }
 
-  private static String asked(Console console, String flag, String question) throws CommandException {
-    if (!console.isTyped())
+  private static String prompt(Console console, String flag, String question) throws CommandException {
+    if (!console.isStdinTerminal())
       throw CommandException.usage(question + " Specify " + flag + " yes or " + flag + " no.");
     console.err().print(question + " (yes/no) ");
     console.err().flush();
-    StringBuilder answer = new StringBuilder();
+    StringBuilder reply = new StringBuilder();
     try {
       for (int c = console.in().read(); c >= 0 && c != '\n'; c = console.in().read()) {
-        answer.append((char) c);
+        reply.append((char) c);
       }
     } catch (IOException e) {
       throw CommandException.usage("the answer could not be read: " + e.getMessage() + ".");
     }
-    return answer.toString().strip();
+    return reply.toString().strip();
   }
 }

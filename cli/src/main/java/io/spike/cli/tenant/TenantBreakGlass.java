@@ -17,7 +17,7 @@ public final class TenantBreakGlass extends ClusterVerb {
 
   private static final String REASON = "--reason";
   private static final String FOR = "--for";
-  private static final Duration LONGEST = Duration.ofHours(24);
+  private static final Duration MAX_DURATION = Duration.ofHours(24);
 
   public TenantBreakGlass() {
     super(true);
@@ -50,7 +50,7 @@ public final class TenantBreakGlass extends ClusterVerb {
 
   private static Duration time(String text) throws CommandException {
     try {
-      return text.matches("0[smh]?") ? Duration.ZERO : GoDuration.parse(text, LONGEST);
+      return text.matches("0[smh]?") ? Duration.ZERO : GoDuration.parse(text, MAX_DURATION);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(FOR + ": " + e.getMessage() + ".");
     }

@@ -6,7 +6,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.GlobalOptions;
 import io.spike.cli.command.Progress;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -21,7 +21,7 @@ public final class TenantErase extends ClusterVerb {
 
   private static final String CONFIRM = "--confirm";
   private static final String CERTIFICATE = "--certificate";
-  private static final int LONGEST_NAME = 100;
+  private static final int MAX_NAME_LENGTH = 100;
   private static final int PAUSE_MILLIS = 500;
 
   public TenantErase() {
@@ -43,7 +43,7 @@ public final class TenantErase extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
-    if (!name.equals(parsed.has(CONFIRM) ? parsed.value(CONFIRM, "") : typed(console, name)))
+    if (!name.equals(parsed.has(CONFIRM) ? parsed.value(CONFIRM, "") : promptForName(console, name)))
       throw CommandException.usage("The confirmation does not match '" + name + "'; nothing was erased.");
     String file = parsed.value(CERTIFICATE, "");
     Duration timeout = GlobalOptions.of(parsed, console).timeout();
@@ -56,7 +56,7 @@ public final class TenantErase extends ClusterVerb {
       if (!file.isEmpty()) {
         console.out().flush();
         try (Progress _ = Progress.start(console, "waiting for every node to erase its files")) {
-          tenant = awaited(client, tenant, timeout);
+          tenant = awaitCertificate(client, tenant, timeout);
         }
         write(client, tenant, file, console);
       } else if (tenant.certificate() == 0) {
@@ -67,12 +67,12 @@ public final class TenantErase extends ClusterVerb {
     };
   }
 
-  private static String typed(Console console, String name) {
+  private static String promptForName(Console console, String name) {
     console.err().print("Erasing tenant " + name + " cannot be undone. Type its name to confirm: ");
     console.err().flush();
     StringBuilder line = new StringBuilder();
     try {
-      for (int c = console.in().read(); c >= 0 && c != '\n' && line.length() < LONGEST_NAME; c = console.in().read()) {
+      for (int c = console.in().read(); c >= 0 && c != '\n' && line.length() < MAX_NAME_LENGTH; c = console.in().read()) {
         line.append((char) c);
       }
     } catch (IOException _) {
@@ -81,7 +81,7 @@ public final class TenantErase extends ClusterVerb {
     return line.toString().strip();
   }
 
-  private static TenantDetails awaited(SpikeClient client, TenantDetails erased, Duration timeout)
+  private static TenantDetails awaitCertificate(SpikeClient client, TenantDetails erased, Duration timeout)
       throws CommandException {
     long end = System.nanoTime() + timeout.toNanos();
     TenantDetails tenant = erased;
@@ -103,6 +103,6 @@ public final class TenantErase extends ClusterVerb {
 
   private static void write(SpikeClient client, TenantDetails tenant, String file, Console console)
       throws CommandException {
-    Target.writeAll(file, console, AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate())));
+    OutputTarget.writeAll(file, console, AuditCodecs.BUNDLE.encode(client.prove(tenant.certificate())));
   }
 }

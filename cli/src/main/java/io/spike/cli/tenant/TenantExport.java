@@ -3,7 +3,7 @@ package io.spike.cli.tenant;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Progress;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -37,20 +37,20 @@ public final class TenantExport extends ClusterVerb {
   @Override
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
-    String taker = parsed.textOrFile(FOR, console.directory());
+    String importKey = parsed.textOrFile(FOR, console.directory());
     String out = parsed.value(OUT, "");
-    if (taker.isEmpty() || out.isEmpty())
-      throw CommandException.usage((taker.isEmpty() ? FOR : OUT) + " is required.");
+    if (importKey.isEmpty() || out.isEmpty())
+      throw CommandException.usage((importKey.isEmpty() ? FOR : OUT) + " is required.");
     return client -> {
-      try (Target file = Target.of(out, console)) {
+      try (OutputTarget file = OutputTarget.of(out, console)) {
         Tenants.Exported exported;
         try (Progress progress = Progress.start(console, "exporting")) {
-          exported = client.tenants().export(name, taker, progress.counting(file));
+          exported = client.tenants().export(name, importKey, progress.counting(file));
         }
         file.finish();
         console.out().println("Exported tenant " + name + " to " + out + ": " + exported.secrets() + " secrets with "
             + exported.versions() + " versions.");
-        exported.notCarried().forEach(loss -> console.notice("not exported: " + loss.what() + "; " + loss.why()));
+        exported.notCarried().forEach(omission -> console.notice("not exported: " + omission.what() + "; " + omission.why()));
       } catch (IOException e) {
         throw CommandException.usage(e.getMessage() + ".");
       }

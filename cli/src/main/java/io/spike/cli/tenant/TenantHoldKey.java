@@ -26,7 +26,7 @@ public final class TenantHoldKey extends ClusterVerb {
 
   private static final String SHARDS = "--shards";
   private static final String THRESHOLD = "--threshold";
-  private static final int MAX = 255;
+  private static final int MAX_SHARDS = 255;
 
   public TenantHoldKey() {
     super(true);
@@ -57,7 +57,7 @@ public final class TenantHoldKey extends ClusterVerb {
       SortedMap<Integer, byte[]> shards = new TreeMap<>();
       try {
         // Print the shards before switching keys, so that the tenant never depends on shards that nobody has.
-        distribution(console, threshold, shares, shards);
+        generateAndPrintShards(console, threshold, shares, shards);
         client.tenants().holdKey(name, threshold, shards);
       } catch (SpikeException e) {
         console.notice(e.outcomeUnknown()
@@ -76,14 +76,14 @@ public final class TenantHoldKey extends ClusterVerb {
     };
   }
 
-  private static int number(Parsed parsed, String flag, int otherwise) throws CommandException {
-    String text = parsed.value(flag, String.valueOf(otherwise));
-    if (!text.matches("[1-9][0-9]{0,2}") || Integer.parseInt(text) > MAX)
-      throw CommandException.usage(flag + " must be a whole number from 1 to " + MAX + ", not '" + text + "'.");
+  private static int number(Parsed parsed, String flag, int defaultValue) throws CommandException {
+    String text = parsed.value(flag, String.valueOf(defaultValue));
+    if (!text.matches("[1-9][0-9]{0,2}") || Integer.parseInt(text) > MAX_SHARDS)
+      throw CommandException.usage(flag + " must be a whole number from 1 to " + MAX_SHARDS + ", not '" + text + "'.");
     return Integer.parseInt(text);
   }
 
-  private static void distribution(Console console, int threshold, int shares, SortedMap<Integer, byte[]> all)
+  private static void generateAndPrintShards(Console console, int threshold, int shares, SortedMap<Integer, byte[]> all)
       throws CommandException {
     SecureRandom random = new SecureRandom();
     try (SecretBytes key = Shamir.newKey(random); ShareSet shareSet = Shamir.shareSet(key, threshold, shares, random)) {

@@ -54,43 +54,43 @@ public final class TenantRestore extends ClusterVerb {
           + "ago (2h).");
     AsOf moment = ReadArguments.moment(parsed, AS_OF);
     return client -> {
-      Found found = differences(client, path, moment.toString());
-      if (found.changes.isEmpty()) {
-        console.out().println("Nothing to roll back: all secrets match their state at " + found.to + ".");
+      Plan plan = differences(client, path, moment.toString());
+      if (plan.changes.isEmpty()) {
+        console.out().println("Nothing to roll back: all secrets match their state at " + plan.to + ".");
         return ExitCode.OK;
       }
-      print(console, found.changes);
-      long some = found.changes.stream().filter(change -> !stays(change)).count();
+      print(console, plan.changes);
+      long restorable = plan.changes.stream().filter(change -> !isUnrestorable(change)).count();
       if (parsed.has(DRY_RUN))
-        return some == 0 ? ExitCode.CONFLICT : ExitCode.CHANGES;
-      if (some == 0 || !Confirmation.given(parsed, console,
-          "Roll back " + some + (some == 1 ? " secret" : " secrets") + " to " + found.to + "?"))
-        return some == 0 ? ExitCode.CONFLICT : ExitCode.OK;
-      Found done = all(client, new TenantRestoreRequest(found.path, found.to, found.seen, "", false));
-      List<Change> left = done.changes.stream().filter(change -> change.becomes() == Becomes.CONFLICT).toList();
-      if (!left.isEmpty())
-        print(console, left);
-      console.out().println(done.changes.stream().filter(change -> !stays(change)).count() + " of "
-          + done.changes.size() + " rolled back to " + found.to + ".");
-      return done.changes.stream().anyMatch(TenantRestore::stays) ? ExitCode.CONFLICT : ExitCode.OK;
+        return restorable == 0 ? ExitCode.CONFLICT : ExitCode.CHANGES;
+      if (restorable == 0 || !Confirmation.confirm(parsed, console,
+          "Roll back " + restorable + (restorable == 1 ? " secret" : " secrets") + " to " + plan.to + "?"))
+        return restorable == 0 ? ExitCode.CONFLICT : ExitCode.OK;
+      Plan result = sendPaged(client, new TenantRestoreRequest(plan.path, plan.to, plan.seen, "", false));
+      List<Change> conflicts = result.changes.stream().filter(change -> change.becomes() == Becomes.CONFLICT).toList();
+      if (!conflicts.isEmpty())
+        print(console, conflicts);
+      console.out().println(result.changes.stream().filter(change -> !isUnrestorable(change)).count() + " of "
+          + result.changes.size() + " rolled back to " + plan.to + ".");
+      return result.changes.stream().anyMatch(TenantRestore::isUnrestorable) ? ExitCode.CONFLICT : ExitCode.OK;
     };
   }
 
   /** The combined result of all pages. */
-  private record Found(String path, String to, String seen, List<Change> changes) {}
+  private record Plan(String path, String to, String seen, List<Change> changes) {}
 
   /** The differences for the secret at this path or, if there is none, for the folder. */
-  private static Found differences(SpikeClient client, String path, String to) throws CommandException {
-    Found found = all(client, new TenantRestoreRequest(path, to, "", "", true));
-    if (!found.changes.isEmpty() || isThere(client, path))
-      return found;
+  private static Plan differences(SpikeClient client, String path, String to) throws CommandException {
+    Plan plan = sendPaged(client, new TenantRestoreRequest(path, to, "", "", true));
+    if (!plan.changes.isEmpty() || exists(client, path))
+      return plan;
     if (path.endsWith("/"))
       throw new CommandException(ExitCode.NOT_FOUND, "No secrets found in " + path + ".");
     return differences(client, path + "/", to);
   }
 
   /** Whether a secret exists or existed there; a tenant's root may be empty. */
-  private static boolean isThere(SpikeClient client, String path) {
+  private static boolean exists(SpikeClient client, String path) {
     if (path.matches("tenants/[^/]*/"))
       return true;
     // The path itself sorts before all longer paths.
@@ -100,7 +100,7 @@ public final class TenantRestore extends ClusterVerb {
         : first.names().stream().anyMatch(name -> name.path().equals(path));
   }
 
-  private static Found all(SpikeClient client, TenantRestoreRequest first) {
+  private static Plan sendPaged(SpikeClient client, TenantRestoreRequest first) {
     List<Change> changes = new ArrayList<>();
     TenantRestoreRequest request = first;
     while (true) {
@@ -110,11 +110,11 @@ public final class TenantRestore extends ClusterVerb {
       request = new TenantRestoreRequest(first.path(), page.to().toString(), page.seen().toString(), page.next(),
           first.dryRun());
       if (page.next().isEmpty())
-        return new Found(first.path(), request.to(), request.seen(), changes);
+        return new Plan(first.path(), request.to(), request.seen(), changes);
     }
   }
 
-  private static boolean stays(Change change) {
+  private static boolean isUnrestorable(Change change) {
     return change.becomes() == Becomes.LOST || change.becomes() == Becomes.CONFLICT;
   }
 

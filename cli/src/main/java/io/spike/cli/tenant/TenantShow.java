@@ -61,12 +61,12 @@ public final class TenantShow extends ClusterVerb {
       default -> parsed.arguments(0, 1);
     };
     Format format = Format.of(parsed);
-    boolean parts = name.equals("usage") && parsed.has(PARTS);
-    if (parts && names.isEmpty())
+    boolean showScopes = name.equals("usage") && parsed.has(PARTS);
+    if (showScopes && names.isEmpty())
       throw CommandException.usage(PARTS + " requires a tenant name.");
     return client -> {
-      if (parts) {
-        PartText.print(console.out(), format, client.tenants().parts(names.getFirst()));
+      if (showScopes) {
+        ScopeText.print(console.out(), format, client.tenants().parts(names.getFirst()));
       } else if (names.isEmpty()) {
         print(console, format, client.tenants().list());
       } else {
@@ -76,7 +76,7 @@ public final class TenantShow extends ClusterVerb {
           List<Part> limited = WITH_KEYS.contains(tenant.state()) ? client.tenants().parts(tenant.name()) : List.of();
           if (!limited.isEmpty()) {
             console.out().println();
-            PartText.print(console.out(), format, limited);
+            ScopeText.print(console.out(), format, limited);
           }
         } else {
           TenantText.print(console.out(), format, tenant);

@@ -4,7 +4,7 @@ import io.spike.api.KubernetesNames;
 import io.spike.api.Validation;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Verb;
-import io.spike.cli.connection.HomeDomain;
+import io.spike.cli.connection.ClusterTrustDomain;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -51,17 +51,17 @@ public final class TenantSpireEntries implements Verb {
   @Override
   public int run(Parsed parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
-    String part = parsed.value(PART, "");
+    String folder = parsed.value(PART, "");
     String form = parsed.value(FORMAT, COMMANDS);
     if (!Validation.isTenantName(name))
       throw CommandException.usage("a tenant name must be 1 to 63 lowercase letters, digits and hyphens.");
-    if (!part.isEmpty() && (!SEGMENTS.matcher(part).matches() || !parsed.has(SHARED)))
+    if (!folder.isEmpty() && (!SEGMENTS.matcher(folder).matches() || !parsed.has(SHARED)))
       throw CommandException
           .usage(PART + " requires " + SHARED
               + " and must be segments of letters, digits, '.', '_' and '-', separated by '/'.");
     if (!form.equals(COMMANDS) && !form.equals(YAML))
       throw CommandException.usage(FORMAT + " must be " + COMMANDS + " or " + YAML + ".");
-    String domain = HomeDomain.of(parsed, console);
+    String domain = ClusterTrustDomain.of(parsed, console);
     String namespace = parsed.value(NAMESPACE, name + "-secrets");
     String parent = parsed.value(PARENT, "spiffe://" + domain + "/spire/agent/k8s/" + namespace);
     if (parsed.has(NAMESPACE) && !KubernetesNames.isDnsLabel(namespace))
@@ -77,7 +77,7 @@ public final class TenantSpireEntries implements Verb {
       throw CommandException.usage(PARENT + ": " + e.getMessage() + ".");
     }
     PrintStream out = console.out();
-    for (Entry entry : parsed.has(SHARED) ? shared(name, part) : dedicated(name)) {
+    for (Entry entry : parsed.has(SHARED) ? shared(name, folder) : dedicated(name)) {
       out.print(form.equals(YAML) ? resource(entry, namespace) : commands(entry, domain, parent, namespace));
     }
     return ExitCode.OK;
@@ -93,10 +93,10 @@ public final class TenantSpireEntries implements Verb {
         new Entry(root + "/spike/pilot/role/restore", "spike-restore"));
   }
 
-  private static List<Entry> shared(String name, String part) {
-    String scope = "/spike/pilot/scope/tenants/" + name + (part.isEmpty() ? "" : "/" + part);
+  private static List<Entry> shared(String name, String folder) {
+    String scope = "/spike/pilot/scope/tenants/" + name + (folder.isEmpty() ? "" : "/" + folder);
     List<Entry> pilots = List.of(new Entry(scope, "spike-pilot"), new Entry(scope + "/role/auditor", "spike-auditor"));
-    return part.isEmpty()
+    return folder.isEmpty()
         ? List.of(pilots.getFirst(), pilots.getLast(), new Entry("/tenant/" + name + "/admin", "admin"),
             new Entry("/tenant/" + name + "/workload/default", "default"))
         : pilots;

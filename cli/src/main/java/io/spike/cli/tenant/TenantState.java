@@ -14,11 +14,11 @@ import java.util.function.BiFunction;
 public final class TenantState extends ClusterVerb {
 
   private final Command command;
-  private final BiFunction<Tenants, String, TenantDetails> act;
+  private final BiFunction<Tenants, String, TenantDetails> action;
 
-  private TenantState(BiFunction<Tenants, String, TenantDetails> act, String name, String... description) {
+  private TenantState(BiFunction<Tenants, String, TenantDetails> action, String name, String... description) {
     super(true);
-    this.act = act;
+    this.action = action;
     this.command = Command.named(name, "<name>", description);
   }
 
@@ -59,7 +59,7 @@ public final class TenantState extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = TenantArguments.name(parsed);
     return client -> {
-      console.out().println("Tenant " + name + " is " + act.apply(client.tenants(), name).state() + ".");
+      console.out().println("Tenant " + name + " is " + action.apply(client.tenants(), name).state() + ".");
       return ExitCode.OK;
     };
   }

@@ -26,33 +26,33 @@ import org.jspecify.annotations.Nullable;
 record TenantTemplate(TenantRequest request) {
 
   /** The built-in templates. */
-  static final List<String> SHIPPED = List.of("enterprise", "kubernetes-as-a-service", "software-as-a-service");
+  static final List<String> BUILT_IN = List.of("enterprise", "kubernetes-as-a-service", "software-as-a-service");
 
   private static final Set<String> FIELDS = Set.of("class", "labels", "limits", "policies");
   private static final String TENANT = "{tenant}";
 
-  /** For one tenant; {@code place} is a file or, if there is none, the name of a shipped template. */
-  static TenantTemplate read(Path base, String place, String tenant) throws CommandException {
-    String text = text(base.resolve(place), place).replace(TENANT, tenant);
-    List<YamlFile.Mapping> documents = YamlFile.mappings(place, text, "a template");
+  /** For one tenant; {@code source} is a file or, if there is none, the name of a shipped template. */
+  static TenantTemplate read(Path base, String source, String tenant) throws CommandException {
+    String text = text(base.resolve(source), source).replace(TENANT, tenant);
+    List<YamlFile.Mapping> documents = YamlFile.mappings(source, text, "a template");
     if (documents.size() > 1)
-      throw CommandException.usage(place + ": a template must be one document, not " + documents.size() + ".");
+      throw CommandException.usage(source + ": a template must be one document, not " + documents.size() + ".");
     Map<?, ?> fields = documents.getFirst().fields();
     for (Object field : fields.keySet()) {
       if (!FIELDS.contains(String.valueOf(field)))
         throw CommandException
-            .usage(place + ": unknown field '" + field + "'; a template has class, labels, limits and policies.");
+            .usage(source + ": unknown field '" + field + "'; a template has class, labels, limits and policies.");
     }
     Map<String, String> labels = new TreeMap<>();
-    map(place, fields, "labels").forEach((name, value) -> labels.put(name.toString(), String.valueOf(value)));
+    map(source, fields, "labels").forEach((name, value) -> labels.put(name.toString(), String.valueOf(value)));
     Map<String, Long> limits = new TreeMap<>();
-    for (Map.Entry<?, ?> limit : map(place, fields, "limits").entrySet()) {
+    for (Map.Entry<?, ?> limit : map(source, fields, "limits").entrySet()) {
       String name = limit.getKey().toString();
       limits.put(name, TenantArguments.number(name, String.valueOf(limit.getValue())));
     }
     Object tenantClass = fields.get("class");
     return new TenantTemplate(new TenantRequest(tenant, tenantClass == null ? null : tenantClass.toString(),
-        labels, limits, null, "", policies(place, fields.get("policies"))));
+        labels, limits, null, "", policies(source, fields.get("policies"))));
   }
 
   /** This template, overridden by {@code flags}. */
@@ -65,41 +65,41 @@ record TenantTemplate(TenantRequest request) {
         request.policies());
   }
 
-  private static String text(Path file, String place) throws CommandException {
+  private static String text(Path file, String source) throws CommandException {
     try {
       if (Files.exists(file))
-        return TextFile.read(file, place);
-      if (!SHIPPED.contains(place))
-        throw CommandException.usage("template '" + place + "' not found; use a file or one of "
-            + String.join(", ", SHIPPED) + ".");
-      try (InputStream in = Objects.requireNonNull(TenantTemplate.class.getResourceAsStream(place + ".yaml"))) {
+        return TextFile.read(file, source);
+      if (!BUILT_IN.contains(source))
+        throw CommandException.usage("template '" + source + "' not found; use a file or one of "
+            + String.join(", ", BUILT_IN) + ".");
+      try (InputStream in = Objects.requireNonNull(TenantTemplate.class.getResourceAsStream(source + ".yaml"))) {
         return new String(in.readAllBytes(), StandardCharsets.UTF_8);
       }
     } catch (IOException e) {
-      throw CommandException.usage("template " + place + " cannot be read: " + e.getMessage() + ".");
+      throw CommandException.usage("template " + source + " cannot be read: " + e.getMessage() + ".");
     }
   }
 
-  private static Map<?, ?> map(String place, Map<?, ?> fields, String field) throws CommandException {
+  private static Map<?, ?> map(String source, Map<?, ?> fields, String field) throws CommandException {
     Object value = fields.get(field);
     if (value == null)
       return Map.of();
     if (value instanceof Map<?, ?> map)
       return map;
-    throw CommandException.usage(place + ": " + field + " must be a map.");
+    throw CommandException.usage(source + ": " + field + " must be a map.");
   }
 
-  private static List<PutPolicyRequest> policies(String place, @Nullable Object value)
+  private static List<PutPolicyRequest> policies(String source, @Nullable Object value)
       throws CommandException {
     List<PutPolicyRequest> policies = new ArrayList<>();
     if (value == null)
       return policies;
     if (!(value instanceof List<?> list))
-      throw CommandException.usage(place + ": policies must be a list.");
+      throw CommandException.usage(source + ": policies must be a list.");
     for (Object each : list) {
       if (!(each instanceof Map<?, ?> fields))
-        throw CommandException.usage(place + ": a policy must be a map of fields.");
-      policies.add(PolicyFiles.policy(place, fields));
+        throw CommandException.usage(source + ": a policy must be a map of fields.");
+      policies.add(PolicyFiles.policy(source, fields));
     }
     return policies;
   }

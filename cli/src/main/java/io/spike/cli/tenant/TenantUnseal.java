@@ -5,7 +5,7 @@ import io.spike.api.RestoreRequest;
 import io.spike.api.TenantDetails;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.io.ShardInput;
+import io.spike.cli.io.ShardReader;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -38,7 +38,7 @@ public final class TenantUnseal extends ClusterVerb {
         console.out().println("Tenant " + name + " is " + state + ".");
         return ExitCode.OK;
       }
-      Optional<RestoreAnswer> last = console.isTyped() ? typed(console, tenants, name) : read(console, tenants, name);
+      Optional<RestoreAnswer> last = console.isStdinTerminal() ? submitFromPrompts(console, tenants, name) : submitFromStdin(console, tenants, name);
       if (last.isPresent() && last.get().restored()) {
         console.out().println("Tenant " + name + " is " + tenants.get(name).state() + ".");
       } else {
@@ -50,37 +50,37 @@ public final class TenantUnseal extends ClusterVerb {
   }
 
   /** Prompts for shards until enough are entered or the user has no more. */
-  private static Optional<RestoreAnswer> typed(Console console, Tenants tenants, String name) throws CommandException {
-    RestoreAnswer last = give(console, tenants, name, ShardInput.one(console, "Shard of tenant " + name + ": "));
+  private static Optional<RestoreAnswer> submitFromPrompts(Console console, Tenants tenants, String name) throws CommandException {
+    RestoreAnswer last = submitShard(console, tenants, name, ShardReader.readOne(console, "Shard of tenant " + name + ": "));
     while (!last.restored()) {
-      Optional<RestoreRequest> next = ShardInput.typedOrNone(console,
+      Optional<RestoreRequest> next = ShardReader.promptOptional(console,
           "Next shard (" + last.remaining() + " still needed; press Enter to leave the rest to other key holders): ");
       if (next.isEmpty())
         break;
-      last = give(console, tenants, name, next.get());
+      last = submitShard(console, tenants, name, next.get());
     }
     return Optional.of(last);
   }
 
-  private static Optional<RestoreAnswer> read(Console console, Tenants tenants, String name) throws CommandException {
+  private static Optional<RestoreAnswer> submitFromStdin(Console console, Tenants tenants, String name) throws CommandException {
     RestoreAnswer last = null;
-    for (RestoreRequest shard : ShardInput.all(console)) {
+    for (RestoreRequest shard : ShardReader.readAll(console)) {
       if (last != null && last.restored()) {
         shard.close();
       } else {
-        last = give(console, tenants, name, shard);
+        last = submitShard(console, tenants, name, shard);
       }
     }
     return Optional.ofNullable(last);
   }
 
-  private static RestoreAnswer give(Console console, Tenants tenants, String name, RestoreRequest shard) {
+  private static RestoreAnswer submitShard(Console console, Tenants tenants, String name, RestoreRequest shard) {
     try (shard) {
-      RestoreAnswer answer = tenants.giveShard(name, shard);
-      String note = answer.note();
-      if (note != null)
-        console.notice(note);
-      return answer;
+      RestoreAnswer response = tenants.giveShard(name, shard);
+      String notice = response.note();
+      if (notice != null)
+        console.notice(notice);
+      return response;
     }
   }
 }

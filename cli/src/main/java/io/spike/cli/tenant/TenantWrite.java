@@ -40,7 +40,7 @@ public final class TenantWrite extends ClusterVerb {
                 + "hyphens,\n" + "and can never be reused." + "\n\nExample:"
                 + "\n  spike tenant create acme --template enterprise --limit secrets=500")
             .with(Flag.value("FILE|NAME", "take the class, limits and policies from a template: a file, or one of "
-                + String.join(", ", TenantTemplate.SHIPPED) + "; other flags override it", TEMPLATE))
+                + String.join(", ", TenantTemplate.BUILT_IN) + "; other flags override it", TEMPLATE))
         : Command.named("update", "<name>", "Update a tenant's limits, class and labels.",
             "Settings that you do not specify are unchanged. With --part, sets the limits of a scope (a folder of the",
             "tenant). They apply in addition to the tenant's, and the scope's own administrator cannot change them."
@@ -57,26 +57,26 @@ public final class TenantWrite extends ClusterVerb {
     TenantRequest flags = TenantArguments.request(name, parsed);
     Format format = Format.of(parsed);
     if (parsed.has(PART)) {
-      return part(name, parsed.value(PART, ""), flags, format, console);
+      return updateScope(name, parsed.value(PART, ""), flags, format, console);
     }
-    TenantRequest wanted = parsed.has(TEMPLATE)
+    TenantRequest request = parsed.has(TEMPLATE)
         ? TenantTemplate.read(console.directory(), parsed.value(TEMPLATE, ""), name).with(flags)
         : flags;
     return client -> {
       TenantText.print(console.out(), format,
-          creates ? client.tenants().create(wanted) : client.tenants().update(wanted));
+          creates ? client.tenants().create(request) : client.tenants().update(request));
       return ExitCode.OK;
     };
   }
 
-  private static Call part(String tenant, String part, TenantRequest flags, Format format, Console console)
+  private static Call updateScope(String tenant, String scope, TenantRequest flags, Format format, Console console)
       throws CommandException {
     TenantRequest limits = new TenantRequest(tenant, null, null, flags.limits(), null, "", List.of());
     if (flags.limits().isEmpty() || !flags.equals(limits))
       throw CommandException
           .usage(PART + " requires at least one --limit and cannot be used with other tenant settings.");
     return client -> {
-      PartText.print(console.out(), format, List.of(client.tenants().limitPart(tenant, part, flags.limits())));
+      ScopeText.print(console.out(), format, List.of(client.tenants().limitPart(tenant, scope, flags.limits())));
       return ExitCode.OK;
     };
   }

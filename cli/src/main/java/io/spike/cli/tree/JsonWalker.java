@@ -76,8 +76,8 @@ final class JsonWalker {
       error(parser.currentLocation().getLineNr(), "a name, string or number is too long, or the nesting is too deep");
     } catch (JacksonException e) {
       // Jackson's message quotes the input.
-      var place = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
-      error(place.getLineNr(), "invalid JSON at column " + place.getColumnNr());
+      var location = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
+      error(location.getLineNr(), "invalid JSON at column " + location.getColumnNr());
     }
     if (errors > reported.size())
       reported.add("and " + (errors - reported.size()) + " more.");

@@ -5,7 +5,7 @@ import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
 import io.spike.cli.command.Failures;
 import io.spike.cli.command.ReadArguments;
-import io.spike.cli.io.Target;
+import io.spike.cli.io.OutputTarget;
 import io.spike.cli.line.Command;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
@@ -51,7 +51,7 @@ public final class TreeExport extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return true;
   }
 
@@ -66,7 +66,7 @@ public final class TreeExport extends ClusterVerb {
     return client -> {
       byte[] file = export(client, selection, console);
       try {
-        Target.writeAll(out.equals("-") ? "" : out, console, file);
+        OutputTarget.writeAll(out.equals("-") ? "" : out, console, file);
       } finally {
         Arrays.fill(file, (byte) 0);
       }

@@ -35,7 +35,7 @@ public final class Ui extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return true;
   }
 

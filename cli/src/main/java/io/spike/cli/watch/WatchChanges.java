@@ -36,7 +36,7 @@ public final class WatchChanges extends ClusterVerb {
   private static final String INCLUDE = "--include";
   private static final String EXEC = "--exec";
   /** The HTTP status of a watch that started successfully. */
-  private static final int BEGUN = 200;
+  private static final int STREAM_STARTED = 200;
 
   public WatchChanges() {
     super(false);
@@ -56,7 +56,7 @@ public final class WatchChanges extends ClusterVerb {
   }
 
   @Override
-  protected boolean isLong(Parsed parsed) {
+  protected boolean isLongRunning(Parsed parsed) {
     return true;
   }
 
@@ -75,18 +75,18 @@ public final class WatchChanges extends ClusterVerb {
     Context context = name.isEmpty() ? null : ConfigFile.read(console).require(name);
     return client -> {
       try (Watch watch = client.changes().watch(arguments.isEmpty() ? "" : arguments.getFirst(), from, include);
-          Reaction reaction = command.isEmpty()
+          ChangeHook hook = command.isEmpty()
               ? null
-              : new Reaction(command, context, console)) {
+              : new ChangeHook(command, context, console)) {
         for (Change change; (change = watch.next()) != null;) {
           print(console.out(), format, change);
           console.flush();
-          if (reaction != null)
-            reaction.due();
+          if (hook != null)
+            hook.trigger();
         }
         return ExitCode.OK;
       } catch (SpikeException e) {
-        if (e.kind() != Kind.DENIED || e.status() != BEGUN)
+        if (e.kind() != Kind.DENIED || e.status() != STREAM_STARTED)
           throw e;
         throw new CommandException(ExitCode.DENIED,
             "Permission denied: read access was revoked. For the reason, an administrator can run: spike why "

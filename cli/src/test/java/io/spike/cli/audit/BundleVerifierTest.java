@@ -41,12 +41,12 @@ class BundleVerifierTest {
 
   @TempDir
   static Path directory;
-  private static Bundles log;
+  private static TestAuditLog log;
   private static VerifierKey key;
 
   @BeforeAll
   static void write() throws IOException {
-    log = Bundles.in(directory.resolve("store"));
+    log = TestAuditLog.create(directory.resolve("store"));
     key = VerifierKey.parse(log.key());
   }
 
@@ -185,7 +185,7 @@ class BundleVerifierTest {
 
   @Test
   void bundleFromAnotherLogIsRejected() throws IOException {
-    try (Bundles other = Bundles.in(directory.resolve("other"))) {
+    try (TestAuditLog other = TestAuditLog.create(directory.resolve("other"))) {
       assertThat(isProven(other.json(SECRET))).isFalse();
     }
   }

@@ -21,8 +21,8 @@ class EvidenceTest {
 
   @Test
   void proofTooLargeToVerifyIsNotWritten() {
-    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-    Console console = new Console(InputStream.nullInputStream(), nowhere, nowhere, Map.of(), directory, false,
+    PrintStream discard = new PrintStream(OutputStream.nullOutputStream());
+    Console console = new Console(InputStream.nullInputStream(), discard, discard, Map.of(), directory, false,
         (_, _) -> {
           throw new AssertionError("nothing is asked");
         });

@@ -55,7 +55,7 @@ public final class FakeWitness implements AutoCloseable {
     this.server = server;
     keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
     server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/log/add-checkpoint", this::answer);
+    server.createContext("/log/add-checkpoint", this::handle);
     server.start();
   }
 
@@ -81,7 +81,7 @@ public final class FakeWitness implements AutoCloseable {
     return NAME + "+" + HexFormat.of().formatHex(hash()) + "+" + Base64.getEncoder().encodeToString(typed());
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void handle(HttpExchange exchange) throws IOException {
     String request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     int end = request.indexOf("\n\n");
     List<String> lines = request.substring(0, end).lines().toList();

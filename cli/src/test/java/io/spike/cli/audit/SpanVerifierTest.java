@@ -26,13 +26,13 @@ class SpanVerifierTest {
   @TempDir
   static Path directory;
 
-  private static Bundles log;
-  private static long answers;
+  private static TestAuditLog log;
+  private static long accessEntry;
 
   @BeforeAll
   static void fill() throws IOException {
-    log = Bundles.in(directory.resolve("log"));
-    answers = log.answered();
+    log = TestAuditLog.create(directory.resolve("log"));
+    accessEntry = log.recordAccesses();
   }
 
   @AfterAll
@@ -40,10 +40,10 @@ class SpanVerifierTest {
     log.close();
   }
 
-  private static void refused(AuditSpan span, String because) throws Exception {
+  private static void assertRejected(AuditSpan span, String reason) throws Exception {
     byte[] json = AuditCodecs.SPAN.encode(span);
     assertThatThrownBy(() -> SpanVerifier.verify(json, VerifierKey.parse(log.key())))
-        .isInstanceOf(UnprovenException.class).hasMessageContaining(because);
+        .isInstanceOf(UnprovenException.class).hasMessageContaining(reason);
     assertThat(python(json)).startsWith("8 not proven");
   }
 
@@ -71,12 +71,12 @@ class SpanVerifierTest {
       for (long last = first; last <= log.size(); last++) {
         SpanVerifier.Proven proven = SpanVerifier.verify(log.span(first, last).getBytes(UTF_8),
             VerifierKey.parse(log.key()));
-        boolean answered = first <= answers && answers <= last;
-        assertThat(proven.records()).hasSize((int) (last - first + 1) + (answered ? 2 : 0));
+        boolean includesAccessEntry = first <= accessEntry && accessEntry <= last;
+        assertThat(proven.records()).hasSize((int) (last - first + 1) + (includesAccessEntry ? 2 : 0));
         assertThat(proven.closed()).isZero();
       }
     }
-    String span = log.span(3, answers);
+    String span = log.span(3, accessEntry);
     assertThat(span).doesNotContain("canary");
     assertThat(SpanVerifier.verify(span.getBytes(UTF_8), VerifierKey.parse(log.key())).records().getLast().record()
         .path()).isEqualTo("db/other");
@@ -85,8 +85,8 @@ class SpanVerifierTest {
 
   @Test
   void missingLeadingAccessRecordsAreReported() throws Exception {
-    try (Bundles begun = Bundles.in(directory.resolve("begun"))) {
-      long at = begun.answered(5);
+    try (TestAuditLog begun = TestAuditLog.create(directory.resolve("begun"))) {
+      long at = begun.recordAccesses(5);
       byte[] span = begun.span(at, at).getBytes(UTF_8);
       assertThat(SpanVerifier.verify(span, VerifierKey.parse(begun.key())).records())
           .anySatisfy(each -> assertThat(each.record().path()).isEqualTo("answers 1 to 4 of nexus-1"));
@@ -96,16 +96,16 @@ class SpanVerifierTest {
 
   @Test
   void spanMissingEntryOrRecordIsRejected() throws Exception {
-    AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, answers).getBytes(UTF_8));
+    AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, accessEntry).getBytes(UTF_8));
     for (int i = 0; i < span.entries().size(); i++) {
-      refused(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(),
+      assertRejected(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(),
           without(span.entries(), i)), "");
     }
-    AuditSpan.Entry told = span.entries().getLast();
+    AuditSpan.Entry lastEntry = span.entries().getLast();
     List<AuditSpan.Entry> entries = new ArrayList<>(span.entries());
     entries.set(entries.size() - 1,
-        new AuditSpan.Entry(told.entry(), told.parts(), told.seed(), without(told.answers(), 0)));
-    refused(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries),
+        new AuditSpan.Entry(lastEntry.entry(), lastEntry.parts(), lastEntry.seed(), without(lastEntry.answers(), 0)));
+    assertRejected(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(), entries),
         "the access records do not match entry");
   }
 }

@@ -83,8 +83,8 @@ class TreeHeadTest {
   void documentedSampleVerifies() throws Exception {
     VerifierKey key = VerifierKey.parse(Files.readString(SAMPLES.resolve("log.key")));
     TreeHead older = TreeHead.of(Files.readString(SAMPLES.resolve("older.checkpoint")), key);
-    byte[] answer = Files.readAllBytes(SAMPLES.resolve("consistency.json"));
-    ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(answer);
+    byte[] response = Files.readAllBytes(SAMPLES.resolve("consistency.json"));
+    ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(response);
     TreeHead newer = TreeHead.of(proof.checkpoint(), key);
     newer.checkExtends(older, proof.consistency());
     assertThat(newer.size()).isGreaterThan(older.size());

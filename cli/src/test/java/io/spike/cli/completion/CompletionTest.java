@@ -35,7 +35,7 @@ class CompletionTest {
 
   private static void requireShell(String shell) {
     boolean found = List.of("/bin/", "/usr/bin/", "/usr/local/bin/").stream()
-        .anyMatch(place -> Files.isExecutable(Path.of(place + shell)));
+        .anyMatch(folder -> Files.isExecutable(Path.of(folder + shell)));
     Prerequisites.require(found, shell);
   }
 

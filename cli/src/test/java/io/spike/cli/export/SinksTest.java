@@ -75,7 +75,7 @@ class SinksTest {
     try (ServerSocket silent = new ServerSocket(0, 5, LOOPBACK);
         Sink sink = new RetryingSink(syslog(silent, () -> ExternalTls.context(null, null, Map.of()), 50), 2,
             Duration.ZERO, notices::add)) {
-      assertThatThrownBy(() -> sink.take(List.of(Entries.of(1, 1)))).isExactlyInstanceOf(IOException.class)
+      assertThatThrownBy(() -> sink.send(List.of(Entries.of(1, 1)))).isExactlyInstanceOf(IOException.class)
           .hasMessageContaining("timed out");
     }
     assertThat(notices).singleElement().asString().startsWith("cannot send entries starting at 1.1 to the sink");
@@ -95,7 +95,7 @@ class SinksTest {
       });
       Thread.ofVirtual().start(accepted);
       try (Sink sink = syslog(server, () -> ExternalTls.context(ca, null, Map.of()), 3000)) {
-        assertThatThrownBy(() -> sink.take(List.of(Entries.reads(5000, "p".repeat(5000)))))
+        assertThatThrownBy(() -> sink.send(List.of(Entries.reads(5000, "p".repeat(5000)))))
             .hasMessage("write timed out: the server read nothing for 3 s");
       }
       accepted.get().close();
@@ -125,13 +125,13 @@ class SinksTest {
     Path headers = Files.writeString(directory.resolve("headers"), "Authorization: Bearer one\n");
     try (Sink sink = new HttpSink(URI.create("http://127.0.0.1:" + server.getAddress().getPort()), null,
         new HeaderFile(headers), Duration.ofSeconds(30))) {
-      sink.take(List.of(Entries.reads(5000, "p".repeat(100))));
+      sink.send(List.of(Entries.reads(5000, "p".repeat(100))));
       assertThat(Pattern.compile("\"number\":([0-9]+)").matcher(String.join("", received)).results()
           .map(found -> Integer.parseInt(found.group(1)))).isEqualTo(IntStream.rangeClosed(1, 5000).boxed().toList());
       assertThat(sizes).allMatch(size -> size <= 512 * 1024);
 
       Files.writeString(headers, "Authorization: Bearer two\n");
-      assertThatThrownBy(() -> sink.take(List.of(Entries.reads(1, "p".repeat(100_000)))))
+      assertThatThrownBy(() -> sink.send(List.of(Entries.reads(1, "p".repeat(100_000)))))
           .hasMessageContaining("413 for a single record; raise its request size limit");
       assertThat(tokens).startsWith("Bearer one").endsWith("Bearer two");
     } finally {

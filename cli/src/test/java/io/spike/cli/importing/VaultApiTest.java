@@ -123,9 +123,9 @@ class VaultApiTest {
     vault = exchange -> respond(exchange, requests.getLast().equals("allowed") ? 200 : 403, "{'data':{}}");
     VaultApi api = new VaultApi(transport, new VaultToken(transport, () -> now));
     api.read("allowed");
-    assertThatThrownBy(() -> api.read("denied")).isInstanceOf(VaultApi.RefusedException.class);
+    assertThatThrownBy(() -> api.read("denied")).isInstanceOf(VaultApi.StatusException.class);
     vault = exchange -> respond(exchange, 403, "{}");
-    assertThatThrownBy(() -> api.read("other")).isNotInstanceOf(VaultApi.RefusedException.class)
+    assertThatThrownBy(() -> api.read("other")).isNotInstanceOf(VaultApi.StatusException.class)
         .hasMessageContaining("VAULT_TOKEN has expired");
   }
 }

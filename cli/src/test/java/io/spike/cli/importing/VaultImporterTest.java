@@ -37,12 +37,12 @@ import org.junit.jupiter.api.Test;
 /** An import from a Vault; one server stands for both sides, which ask with other headers. */
 class VaultImporterTest {
 
-  private static final String HERE = "X-Vault-Request";
+  private static final String TARGET_HEADER = "X-Vault-Request";
   private static final String VERSION = "{'created_time':'2026-01-01T00:00:00Z','deletion_time':'','destroyed':false}";
 
   /** What is there, and what is here, by what is asked; {@code '} stands for a double quote. */
-  private final Map<String, String> there = new HashMap<>();
-  private final Map<String, String> here = new HashMap<>();
+  private final Map<String, String> source = new HashMap<>();
+  private final Map<String, String> target = new HashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final List<String> written = new CopyOnWriteArrayList<>();
   private final List<String> aliases = new CopyOnWriteArrayList<>();
@@ -58,30 +58,30 @@ class VaultImporterTest {
     server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(Tls.server(identity, _ -> true)));
     server.createContext("/v1/", exchange -> {
-      String asked = exchange.getRequestURI().toString().substring("/v1/".length());
-      if (exchange.getRequestHeaders().containsKey(HERE)) {
-        boolean isKnown = exchange.getRequestMethod().equals("GET") && here.containsKey(asked);
-        answer(exchange, isKnown ? 200 : exchange.getRequestMethod().equals("GET") ? 404 : 429,
-            "{'data':" + here.get(asked) + "}");
-      } else if (asked.equals("secrets/mounts")) {
+      String resource = exchange.getRequestURI().toString().substring("/v1/".length());
+      if (exchange.getRequestHeaders().containsKey(TARGET_HEADER)) {
+        boolean isKnown = exchange.getRequestMethod().equals("GET") && target.containsKey(resource);
+        respond(exchange, isKnown ? 200 : exchange.getRequestMethod().equals("GET") ? 404 : 429,
+            "{'data':" + target.get(resource) + "}");
+      } else if (resource.equals("secrets/mounts")) {
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\'');
         aliases.add(body);
-        answer(exchange, body.contains("taken") ? 409 : 200,
+        respond(exchange, body.contains("taken") ? 409 : 200,
             body.contains("taken") ? "{'err':'entity_exists'}" : "{'changed':true}");
       } else if (exchange.getRequestMethod().equals("POST")) {
-        written.add(asked + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
-        answer(exchange, 200, asked.equals("secrets/names")
+        written.add(resource + " " + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
+        respond(exchange, 200, resource.equals("secrets/names")
             ? "{'names':[" + names + "],'next':''}"
             : "{'imported':true,'policies':[]}");
       } else {
-        requests.add(asked);
-        answer(exchange, 200, "{'data':" + there.getOrDefault(asked, "{}") + "}");
+        requests.add(resource);
+        respond(exchange, 200, "{'data':" + source.getOrDefault(resource, "{}") + "}");
       }
     });
     server.start();
   }
 
-  private static void answer(HttpExchange exchange, int status, String body) throws IOException {
+  private static void respond(HttpExchange exchange, int status, String body) throws IOException {
     byte[] bytes = body.replace('\'', '"').getBytes(UTF_8);
     exchange.sendResponseHeaders(status, bytes.length);
     exchange.getResponseBody().write(bytes);
@@ -96,13 +96,13 @@ class VaultImporterTest {
 
   /** An engine of version 2 with secrets of two versions. */
   private void mount(String mount, String... names) {
-    there.put("sys/internal/ui/mounts/" + mount, "{'type':'kv','options':{'version':'2'}}");
-    there.put(mount + "/metadata/?list=true", "{'keys':['" + String.join("','", names) + "']}");
+    source.put("sys/internal/ui/mounts/" + mount, "{'type':'kv','options':{'version':'2'}}");
+    source.put(mount + "/metadata/?list=true", "{'keys':['" + String.join("','", names) + "']}");
     for (String name : names) {
-      there.put(mount + "/metadata/" + name,
+      source.put(mount + "/metadata/" + name,
           "{'created_time':'2026-01-01T00:00:00Z','versions':{'1':" + VERSION + ",'2':" + VERSION + "}}");
       for (String version : List.of("1", "2")) {
-        there.put(mount + "/data/" + name + "?version=" + version, "{'data':{'from':'" + mount + "'}}");
+        source.put(mount + "/data/" + name + "?version=" + version, "{'data':{'from':'" + mount + "'}}");
       }
     }
   }
@@ -114,8 +114,8 @@ class VaultImporterTest {
 
   private String run(boolean dryRun, String... mounts) throws Exception {
     URI address = URI.create("https://127.0.0.1:" + server.getAddress().getPort());
-    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
-    Console console = new Console(InputStream.nullInputStream(), nowhere, nowhere, Map.of(), Path.of(""), false,
+    PrintStream discard = new PrintStream(OutputStream.nullOutputStream());
+    Console console = new Console(InputStream.nullInputStream(), discard, discard, Map.of(), Path.of(""), false,
         (_, _) -> {
           throw new AssertionError("it is connected already");
         });
@@ -124,7 +124,7 @@ class VaultImporterTest {
         .sslParameters(Tls.parameters()).build();
         SpikeClient client = SpikeClient.open(ClientSettings.of(List.of(address), identity.current(), _ -> true))) {
       new VaultImporter(new VaultApi(new VaultTransport(http, address, Map.of(), Duration.ZERO)),
-          new VaultApi(new VaultTransport(http, address, Map.of(HERE, "true"), Duration.ZERO)),
+          new VaultApi(new VaultTransport(http, address, Map.of(TARGET_HEADER, "true"), Duration.ZERO)),
           client, "acme", dryRun, report, console).run(List.of(mounts));
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -134,18 +134,18 @@ class VaultImporterTest {
 
   @Test
   void failedMetadataWriteStopsBeforeVersions() {
-    there.put("secret/metadata/db", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
+    source.put("secret/metadata/db", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
         + VERSION + "}}");
     assertThatThrownBy(() -> run("secret")).isInstanceOf(IOException.class).hasMessage("responded with status 429");
-    assertThat(requests).contains("secret/metadata/db").noneMatch(asked -> asked.startsWith("secret/data/"));
+    assertThat(requests).contains("secret/metadata/db").noneMatch(resource -> resource.startsWith("secret/data/"));
   }
 
   @Test
   void pathWithWhitespaceImportsVersionsBeforeMetadata() {
-    there.put("secret/metadata/?list=true", "{'keys':['db ']}");
-    there.put("secret/metadata/db%20", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
+    source.put("secret/metadata/?list=true", "{'keys':['db ']}");
+    source.put("secret/metadata/db%20", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
         + VERSION + "}}");
-    there.put("secret/data/db%20?version=1", "{'data':{'k':'v'}}");
+    source.put("secret/data/db%20?version=1", "{'data':{'k':'v'}}");
     // This server refuses every metadata write with 429.
     assertThatThrownBy(() -> run("secret")).hasMessage("responded with status 429");
     assertThat(written).anyMatch(each -> each.contains("'path':'tenants/acme/db '"));
@@ -153,8 +153,8 @@ class VaultImporterTest {
 
   @Test
   void pathClaimedByTwoMountsIsSkipped() throws Exception {
-    there.put("secret/metadata/?list=true", "{'keys':['db','team/']}");
-    there.put("secret/metadata/team/?list=true", "{'keys':['x']}");
+    source.put("secret/metadata/?list=true", "{'keys':['db','team/']}");
+    source.put("secret/metadata/team/?list=true", "{'keys':['x']}");
     mount("team", "x", "y");
     assertThat(run("secret", "team", "secret/"))
         .contains("skipped in mount secret/ because secret/ and team/ both have a secret that maps to this path")
@@ -166,12 +166,12 @@ class VaultImporterTest {
   @Test
   void versionsAreNotAddedToUnrelatedSecret() throws Exception {
     String ours = "'versions':{'1':" + VERSION + "}}";
-    here.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + ours);
+    target.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + ours);
     assertThat(run("secret"))
         .contains("secret db version 2  this cluster has a different secret at this path, with another creation time");
     assertThat(written).noneMatch(each -> each.contains("'version':2"));
 
-    here.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + ours);
+    target.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + ours);
     run("secret");
     assertThat(written).as("a repeat").anyMatch(each -> each.contains("'version':2"));
   }
@@ -190,12 +190,12 @@ class VaultImporterTest {
   }
 
   private void roleWithPolicy(String roleFields, String policyFields) {
-    there.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
-    there.put("auth/jwt/role?list=true", "{'keys':['web']}");
-    there.put("auth/jwt/role/web",
+    source.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
+    source.put("auth/jwt/role?list=true", "{'keys':['web']}");
+    source.put("auth/jwt/role/web",
         "{'bound_subject':'spiffe://spike.ist/web','token_policies':['db']" + roleFields + "}");
-    there.put("sys/policies/acl?list=true", "{'keys':['db']}");
-    there.put("sys/policies/acl/db", "{'policy':'path \\\"secret/data/db\\\" { policy = read }'" + policyFields + "}");
+    source.put("sys/policies/acl?list=true", "{'keys':['db']}");
+    source.put("sys/policies/acl/db", "{'policy':'path \\\"secret/data/db\\\" { policy = read }'" + policyFields + "}");
   }
 
   @Test
@@ -213,19 +213,19 @@ class VaultImporterTest {
 
   @Test
   void unnamedFolderIsReportedAndSkipped() throws Exception {
-    there.put("secret/metadata/?list=true", "{'keys':['/','db']}");
+    source.put("secret/metadata/?list=true", "{'keys':['/','db']}");
     assertThat(run("secret")).contains("folder secret//");
-    assertThat(requests).noneMatch(asked -> asked.contains("//"));
+    assertThat(requests).noneMatch(resource -> resource.contains("//"));
   }
 
   @Test
   void permissionReachingAnotherMountIsSkipped() throws Exception {
     mount("team", "x");
-    there.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
-    there.put("auth/jwt/role?list=true", "{'keys':['web']}");
-    there.put("auth/jwt/role/web", "{'bound_subject':'spiffe://spike.ist/web','token_policies':['all']}");
-    there.put("sys/policies/acl?list=true", "{'keys':['all']}");
-    there.put("sys/policies/acl/all", "{'policy':'path \\\"secret/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }"
+    source.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
+    source.put("auth/jwt/role?list=true", "{'keys':['web']}");
+    source.put("auth/jwt/role/web", "{'bound_subject':'spiffe://spike.ist/web','token_policies':['all']}");
+    source.put("sys/policies/acl?list=true", "{'keys':['all']}");
+    source.put("sys/policies/acl/all", "{'policy':'path \\\"secret/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }"
         + " path \\\"team/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }'}");
     assertThat(run("secret", "team"))
         .contains("'tenants/acme/*' would also grant access to paths that were not imported from this mount");

@@ -11,34 +11,34 @@ import org.junit.jupiter.api.Test;
 class VaultMetadataTest {
 
   private static final VaultMount MOUNT = new VaultMount("secret/", true, Map.of());
-  private static final String THERE = """
+  private static final String SOURCE = """
       {"cas_required":true,"custom_metadata":{"owner":"web"},"delete_version_after":"0s","max_versions":5}""";
 
-  private static VaultMetadata metadata(String there, String ours) throws Exception {
-    return VaultMetadata.of(MOUNT, RawJson.parse(there.getBytes(UTF_8)).members(),
-        RawJson.parse(ours.getBytes(UTF_8)).members());
+  private static VaultMetadata metadata(String source, String target) throws Exception {
+    return VaultMetadata.of(MOUNT, RawJson.parse(source.getBytes(UTF_8)).members(),
+        RawJson.parse(target.getBytes(UTF_8)).members());
   }
 
   @Test
   void newSecretGetsSourceMetadata() throws Exception {
-    VaultMetadata first = metadata(THERE, "{}");
+    VaultMetadata first = metadata(SOURCE, "{}");
     assertThat(first.toWrite())
         .isEqualTo("{\"cas_required\":true,\"custom_metadata\":{\"owner\":\"web\"},\"max_versions\":5}");
-    assertThat(first.staying()).isEmpty();
+    assertThat(first.unappliedFields()).isEmpty();
   }
 
   @Test
   void unchangedRerunWritesAndReportsNothing() throws Exception {
-    VaultMetadata again = metadata(THERE, THERE);
+    VaultMetadata again = metadata(SOURCE, SOURCE);
     assertThat(again.toWrite()).isEmpty();
-    assertThat(again.staying()).isEmpty();
+    assertThat(again.unappliedFields()).isEmpty();
   }
 
   @Test
   void rerunKeepsLocalChangesAndReportsThem() throws Exception {
-    VaultMetadata changed = metadata(THERE, """
+    VaultMetadata changed = metadata(SOURCE, """
         {"cas_required":false,"custom_metadata":null,"delete_version_after":"0s","max_versions":50}""");
     assertThat(changed.toWrite()).isEmpty();
-    assertThat(changed.staying()).isEqualTo("cas_required=true, custom_metadata, max_versions=5");
+    assertThat(changed.unappliedFields()).isEqualTo("cas_required=true, custom_metadata, max_versions=5");
   }
 }

@@ -2,7 +2,7 @@ package io.spike.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.cli.importing.VaultPermissions.Right;
+import io.spike.cli.importing.VaultPermissions.Grant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,65 +13,65 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What Vault's policies become: the same rights or fewer, never more. */
 class VaultPermissionsTest {
 
-  private final List<String> lost = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
 
-  private List<Right> rights(String... policies) {
+  private List<Grant> translate(String... policies) {
     List<VaultRule> rules = Stream.of(policies).flatMap(text -> VaultRule.parse(text).stream()).toList();
-    return new VaultPermissions(rules, rules.stream().filter(rule -> rule.can().contains(VaultRule.DENY)).toList())
-        .in("secret/", true, lost::add);
+    return new VaultPermissions(rules, rules.stream().filter(rule -> rule.capabilities().contains(VaultRule.DENY)).toList())
+        .grantsFor("secret/", true, skipped::add);
   }
 
   @Test
   void folderReadAndListAreTranslated() {
-    assertThat(rights("""
+    assertThat(translate("""
         # the web shop
         path "secret/data/web/*" { capabilities = ["read"] }
         path "secret/metadata/web/*" { // names
           capabilities = ["list", "read",]
         }
         /* not about secrets */ path "transit/*" { policy = "write" }
-        """)).containsExactly(new Right("web/", true, List.of("read", "list")));
-    assertThat(lost).isEmpty();
-    assertThat(rights("{\"path\":{\"secret/data/db/creds\":{\"capabilities\":[\"read\"]}}}"))
-        .containsExactly(new Right("db/creds", false, List.of("read")));
+        """)).containsExactly(new Grant("web/", true, List.of("read", "list")));
+    assertThat(skipped).isEmpty();
+    assertThat(translate("{\"path\":{\"secret/data/db/creds\":{\"capabilities\":[\"read\"]}}}"))
+        .containsExactly(new Grant("db/creds", false, List.of("read")));
   }
 
   @Test
   void folderReadWithoutListIsDropped() {
-    assertThat(rights("path \"secret/data/web/*\" { capabilities = [\"read\"] }")).isEmpty();
-    assertThat(lost).singleElement().asString().contains("reveals secret names");
+    assertThat(translate("path \"secret/data/web/*\" { capabilities = [\"read\"] }")).isEmpty();
+    assertThat(skipped).singleElement().asString().contains("reveals secret names");
   }
 
   @Test
   void writeRequiresAllCapabilitiesItImplies() {
-    assertThat(rights("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }"))
-        .containsExactly(new Right("a", false, List.of("put")));
-    assertThat(lost).singleElement().asString().contains("destroy");
-    assertThat(rights("path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"delete\", \"list\"] }"))
-        .containsExactly(new Right("", true, List.of("read", "write", "list")));
+    assertThat(translate("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }"))
+        .containsExactly(new Grant("a", false, List.of("put")));
+    assertThat(skipped).singleElement().asString().contains("destroy");
+    assertThat(translate("path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"delete\", \"list\"] }"))
+        .containsExactly(new Grant("", true, List.of("read", "write", "list")));
   }
 
   @Test
   void putRequiresCreateAndUpdate() {
-    assertThat(rights("path \"secret/data/ci/*\" { capabilities = [\"create\", \"update\"] }"))
-        .containsExactly(new Right("ci/", true, List.of("put")));
-    assertThat(lost).isEmpty();
-    assertThat(rights("path \"secret/data/ci/*\" { capabilities = [\"create\"] }")).isEmpty();
-    assertThat(lost).singleElement().asString().contains("both create and update");
+    assertThat(translate("path \"secret/data/ci/*\" { capabilities = [\"create\", \"update\"] }"))
+        .containsExactly(new Grant("ci/", true, List.of("put")));
+    assertThat(skipped).isEmpty();
+    assertThat(translate("path \"secret/data/ci/*\" { capabilities = [\"create\"] }")).isEmpty();
+    assertThat(skipped).singleElement().asString().contains("both create and update");
   }
 
   @Test
   void permissionRestrictedByAnotherRuleIsDropped() {
     String all = "path \"secret/*\" { capabilities = [\"read\", \"list\"] }\n";
-    assertThat(rights(all)).isNotEmpty();
-    assertThat(rights(all, "path \"secret/data/admin\" { capabilities = [\"deny\"] }"))
-        .containsExactly(new Right("", true, List.of("list")));
-    assertThat(rights(all, "path \"secret/data/admin/*\" { capabilities = [\"create\"] }"))
-        .containsExactly(new Right("", true, List.of("list")));
-    assertThat(rights(all, "path \"secret/data/+/admin\" { capabilities = [\"create\"] }"))
-        .containsExactly(new Right("", true, List.of("list")));
-    assertThat(rights(all, "no policy")).isEmpty();
-    assertThat(rights("path \"secret/data/a\" { capabilities = [\"read\"] required_parameters = [\"version\"] }"))
+    assertThat(translate(all)).isNotEmpty();
+    assertThat(translate(all, "path \"secret/data/admin\" { capabilities = [\"deny\"] }"))
+        .containsExactly(new Grant("", true, List.of("list")));
+    assertThat(translate(all, "path \"secret/data/admin/*\" { capabilities = [\"create\"] }"))
+        .containsExactly(new Grant("", true, List.of("list")));
+    assertThat(translate(all, "path \"secret/data/+/admin\" { capabilities = [\"create\"] }"))
+        .containsExactly(new Grant("", true, List.of("list")));
+    assertThat(translate(all, "no policy")).isEmpty();
+    assertThat(translate("path \"secret/data/a\" { capabilities = [\"read\"] required_parameters = [\"version\"] }"))
         .isEmpty();
   }
 
@@ -90,21 +90,21 @@ class VaultPermissionsTest {
         name = "app"
         path "/secret/data/app/*" { capabilities = ["read"] }
         path "secret/metadata/app/*" { capabilities = ["list"] }""");
-    assertThat(new VaultPermissions(grants, List.of()).in("secret/", true, lost::add))
-        .containsExactly(new Right("app/", true, List.of("read", "list")));
+    assertThat(new VaultPermissions(grants, List.of()).grantsFor("secret/", true, skipped::add))
+        .containsExactly(new Grant("app/", true, List.of("read", "list")));
     List<VaultRule> denials = VaultRule.parse(denial.replace('\'', '"')).stream()
-        .filter(rule -> rule.can().contains(VaultRule.DENY)).toList();
-    assertThat(new VaultPermissions(grants, denials).in("secret/", true, lost::add))
-        .noneMatch(right -> right.permissions().contains("read"));
-    assertThat(lost).anyMatch(why -> why.contains("another rule restricts part of 'app/*'"));
+        .filter(rule -> rule.capabilities().contains(VaultRule.DENY)).toList();
+    assertThat(new VaultPermissions(grants, denials).grantsFor("secret/", true, skipped::add))
+        .noneMatch(grant -> grant.permissions().contains("read"));
+    assertThat(skipped).anyMatch(reason -> reason.contains("another rule restricts part of 'app/*'"));
   }
 
   @Test
   void kvVersion1UsesOnePathForAllCapabilities() {
     List<VaultRule> rules = VaultRule
         .parse("path \"kv/app/*\" { capabilities = [\"create\",\"read\",\"update\",\"delete\",\"list\"] }");
-    assertThat(new VaultPermissions(rules, List.of()).in("kv/", false, lost::add))
-        .containsExactly(new Right("app/", true, List.of("read", "write", "list")));
+    assertThat(new VaultPermissions(rules, List.of()).grantsFor("kv/", false, skipped::add))
+        .containsExactly(new Grant("app/", true, List.of("read", "write", "list")));
   }
 
   @Test

@@ -48,7 +48,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A log of a cluster of one, its public key and genuine bundles, made as a server makes them. */
-public final class Bundles implements AutoCloseable {
+public final class TestAuditLog implements AutoCloseable {
 
   /** A certificate that presents other identities' tokens. */
   public static final String PRESENTER = "spiffe://spike.ist/presenter";
@@ -67,13 +67,13 @@ public final class Bundles implements AutoCloseable {
   private long clock = START;
   private int count;
 
-  private Bundles(EventStore store) {
+  private TestAuditLog(EventStore store) {
     this.store = store;
   }
 
   /** Initialized, shards, tenant, two secrets, a denial, a checkpoint, one more secret, a checkpoint over all of it. */
-  public static Bundles in(Path directory) throws IOException {
-    Bundles log = new Bundles(EventStore.open(directory));
+  public static TestAuditLog create(Path directory) throws IOException {
+    TestAuditLog log = new TestAuditLog(EventStore.open(directory));
     try (SecretBytes key = Crypto.randomKey()) {
       try (RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
         log.propose(
@@ -99,8 +99,8 @@ public final class Bundles implements AutoCloseable {
    * A second log under the same key: without the last secret and the head over it, with two others and a head over each. The
    * first of these covers as many entries as the last head of this log.
    */
-  public Bundles forked(Path directory) throws IOException {
-    Bundles fork = new Bundles(EventStore.open(directory));
+  public TestAuditLog fork(Path directory) throws IOException {
+    TestAuditLog fork = new TestAuditLog(EventStore.open(directory));
     for (byte[] batch : batches.subList(0, batches.size() - 2)) {
       fork.apply(batch);
     }
@@ -163,12 +163,12 @@ public final class Bundles implements AutoCloseable {
   }
 
   /** Puts two answers of a node on record, and signs a head over them; their entry's sequence. */
-  public long answered() throws IOException {
-    return answered(1);
+  public long recordAccesses() throws IOException {
+    return recordAccesses(1);
   }
 
   /** The same of answers that the node numbered from {@code first} on. */
-  public long answered(long first) throws IOException {
+  public long recordAccesses(long first) throws IOException {
     List<byte[]> records = List.of(record("db/creds"), record("db/other"));
     propose(store.accesses().propose(0, SUPERUSER, "nexus-1", START, first, records));
     long sequence = store.state().sequence();
@@ -189,12 +189,12 @@ public final class Bundles implements AutoCloseable {
   }
 
   /** Has retention remove the answers of this entry of the system tenant. */
-  public void expire(long answers) throws IOException {
+  public void expire(long sequence) throws IOException {
     upgrade();
     append(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
     clock += 2 * 86_400 * SECOND;
     append(0, write("later"));
-    propose(store.expired().propose(new ExpiredRecords.Place(0, RetentionHead.Records.ANSWERS), List.of(answers),
+    propose(store.expired().propose(new ExpiredRecords.Place(0, RetentionHead.Records.ANSWERS), List.of(sequence),
         SUPERUSER));
     sign();
   }
@@ -207,7 +207,7 @@ public final class Bundles implements AutoCloseable {
   }
 
   /** Adds operator acts on the tenant that is there, and requests for its secrets. */
-  public void tenantActivity() throws IOException {
+  public void addTenantActivity() throws IOException {
     upgrade();
     int pepsi = store.tenant("pepsi").orElseThrow();
     for (TenantSetting setting : List.of(TenantSetting.SUSPENDED, TenantSetting.SEALED,
@@ -233,7 +233,7 @@ public final class Bundles implements AutoCloseable {
   }
 
   /** What a node's index finds for each query, in the entries that the newest head covers. */
-  public List<List<Found>> found(List<AuditQuery> queries, Path directory) throws IOException {
+  public List<List<Found>> search(List<AuditQuery> queries, Path directory) throws IOException {
     try (AuditIndex index = store.auditIndex(directory)) {
       index.take(store.log().withParts(1, size()));
       List<List<Found>> all = new ArrayList<>();
@@ -256,7 +256,7 @@ public final class Bundles implements AutoCloseable {
   }
 
   /** Two versions of a policy of the tenant that is there, and its end. */
-  public void policies() throws IOException {
+  public void addPolicyHistory() throws IOException {
     int pepsi = store.tenant("pepsi").orElseThrow();
     for (String path : List.of("^tenants/pepsi/old/", "^tenants/pepsi/new/")) {
       append(pepsi, Mutation.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),

@@ -21,30 +21,30 @@ import org.jspecify.annotations.Nullable;
  * A command's output: standard output, or a file readable only by its owner. A file is written under a temporary name
  * and renamed when complete. A failure or a signal other than SIGKILL removes the temporary file.
  */
-public final class Target extends OutputStream {
+public final class OutputTarget extends OutputStream {
 
-  private static final Set<PosixFilePermission> OWNER_ALONE = PosixFilePermissions.fromString("rw-------");
+  private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
   private final String name;
   private final Console console;
   private @Nullable Path file;
-  private @Nullable Path beside;
+  private @Nullable Path temporary;
   private @Nullable SeekableByteChannel channel;
-  private boolean whole;
+  private boolean finished;
 
-  private Target(String name, Console console) {
+  private OutputTarget(String name, Console console) {
     this.name = name;
     this.console = console;
   }
 
   /** The named file, or standard output if the name is empty. */
-  public static Target of(String name, Console console) {
-    return new Target(name, console);
+  public static OutputTarget of(String name, Console console) {
+    return new OutputTarget(name, console);
   }
 
   /** Writes {@code bytes} as the whole content of the named file, or to standard output if the name is empty. */
   public static void writeAll(String name, Console console, byte[] bytes) throws CommandException {
-    try (Target target = of(name, console)) {
+    try (OutputTarget target = of(name, console)) {
       target.write(bytes);
       target.finish();
     } catch (IOException e) {
@@ -64,7 +64,7 @@ public final class Target extends OutputStream {
       return;
     }
     try {
-      SeekableByteChannel out = opened();
+      SeekableByteChannel out = open();
       for (ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length); rest.hasRemaining();) {
         out.write(rest);
       }
@@ -80,15 +80,15 @@ public final class Target extends OutputStream {
       return;
     channel.close();
     try {
-      if (beside != null)
-        Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
+      if (temporary != null)
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new IOException("the file '" + name + "' cannot be written: " + e.getMessage(), e);
     }
-    whole = true;
+    finished = true;
   }
 
-  private SeekableByteChannel opened() throws IOException {
+  private SeekableByteChannel open() throws IOException {
     if (channel == null) {
       file = console.directory().resolve(name);
       // Write directly to a device or pipe.
@@ -103,25 +103,25 @@ public final class Target extends OutputStream {
   }
 
   /** Synchronized with the shutdown hook, which must not run between its registration and the file's creation. */
-  private synchronized SeekableByteChannel createTemporary(Path place) throws IOException {
+  private synchronized SeekableByteChannel createTemporary(Path path) throws IOException {
     try {
       Runtime.getRuntime().addShutdownHook(new Thread(this::discardOnExit));
     } catch (IllegalStateException e) {
       throw new IOException("the command was interrupted", e);
     }
-    SeekableByteChannel created = Files.newByteChannel(place,
+    SeekableByteChannel created = Files.newByteChannel(path,
         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-        PosixFilePermissions.asFileAttribute(OWNER_ALONE));
-    beside = place;
+        PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+    temporary = path;
     return created;
   }
 
   private synchronized void discardOnExit() {
     try {
-      if (beside != null)
-        Files.deleteIfExists(beside);
+      if (temporary != null)
+        Files.deleteIfExists(temporary);
     } catch (IOException _) {
-      console.notice("cannot remove the temporary file " + beside);
+      console.notice("cannot remove the temporary file " + temporary);
     }
   }
 
@@ -130,7 +130,7 @@ public final class Target extends OutputStream {
     if (channel == null)
       return;
     channel.close();
-    if (!whole && beside != null)
-      Files.deleteIfExists(beside);
+    if (!finished && temporary != null)
+      Files.deleteIfExists(temporary);
   }
 }

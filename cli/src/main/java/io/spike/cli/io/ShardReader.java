@@ -11,38 +11,38 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads shards from a hidden prompt or standard input, never from the command line. */
-public final class ShardInput {
+public final class ShardReader {
 
   /** Enough for 255 shards, one per line. */
-  private static final int LONGEST = 255 * 100;
+  private static final int MAX_INPUT_BYTES = 255 * 100;
 
-  private ShardInput() {}
+  private ShardReader() {}
 
   /** Reads one shard, which the caller closes. */
-  public static RestoreRequest one(Console console, String prompt) throws CommandException {
-    Optional<char[]> typed = console.hidden(prompt);
-    return typed.isPresent() ? parsed(typed.get()) : parsed(text(console));
+  public static RestoreRequest readOne(Console console, String prompt) throws CommandException {
+    Optional<char[]> typed = console.readHidden(prompt);
+    return typed.isPresent() ? parse(typed.get()) : parse(readStdin(console));
   }
 
   /** Prompts for a shard, which the caller closes; empty if none is entered. */
-  public static Optional<RestoreRequest> typedOrNone(Console console, String prompt) throws CommandException {
-    Optional<char[]> typed = console.hidden(prompt).filter(characters -> characters.length > 0);
-    return typed.isPresent() ? Optional.of(parsed(typed.get())) : Optional.empty();
+  public static Optional<RestoreRequest> promptOptional(Console console, String prompt) throws CommandException {
+    Optional<char[]> typed = console.readHidden(prompt).filter(characters -> characters.length > 0);
+    return typed.isPresent() ? Optional.of(parse(typed.get())) : Optional.empty();
   }
 
   /** Wipes {@code characters}. */
-  private static RestoreRequest parsed(char[] characters) throws CommandException {
+  private static RestoreRequest parse(char[] characters) throws CommandException {
     byte[] text = new byte[characters.length];
     for (int i = 0; i < text.length; i++) {
       text[i] = (byte) (characters[i] < 0x80 ? characters[i] : '?');
     }
     Arrays.fill(characters, ' ');
-    return parsed(text);
+    return parse(text);
   }
 
   /** Reads all whitespace-separated shards from standard input; the caller closes them. */
-  public static List<RestoreRequest> all(Console console) throws CommandException {
-    byte[] text = text(console);
+  public static List<RestoreRequest> readAll(Console console) throws CommandException {
+    byte[] text = readStdin(console);
     List<RestoreRequest> shards = new ArrayList<>();
     try {
       for (int at = 0; at < text.length; at++) {
@@ -51,7 +51,7 @@ public final class ShardInput {
           at++;
         }
         if (at > from)
-          shards.add(parsed(Arrays.copyOfRange(text, from, at)));
+          shards.add(parse(Arrays.copyOfRange(text, from, at)));
       }
       return shards;
     } finally {
@@ -59,16 +59,16 @@ public final class ShardInput {
     }
   }
 
-  private static byte[] text(Console console) throws CommandException {
+  private static byte[] readStdin(Console console) throws CommandException {
     try {
-      return console.in().readNBytes(LONGEST);
+      return console.in().readNBytes(MAX_INPUT_BYTES);
     } catch (IOException e) {
       throw CommandException.usage("cannot read the shard from standard input: " + e.getMessage() + ".");
     }
   }
 
   /** Wipes {@code text}. */
-  private static RestoreRequest parsed(byte[] text) throws CommandException {
+  private static RestoreRequest parse(byte[] text) throws CommandException {
     try {
       return RecoveryText.parse(text);
     } catch (IllegalArgumentException e) {

@@ -25,15 +25,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Simulates policy changes against recorded accesses. */
-final class Rehearsal {
+final class Simulation {
 
   /** Names policies to exclude. */
   static final String WITHOUT = "--without";
 
   private static final String SINCE = "--since";
-  private static final Duration USUAL = Duration.ofDays(30);
+  private static final Duration DEFAULT_WINDOW = Duration.ofDays(30);
 
-  private Rehearsal() {}
+  private Simulation() {}
 
   static Command addTo(Command command) {
     return command
@@ -42,7 +42,7 @@ final class Rehearsal {
 
   static Instant since(Parsed parsed) throws CommandException {
     Instant since = Span.of(parsed).since();
-    return since == null ? Instant.now().minus(USUAL) : since;
+    return since == null ? Instant.now().minus(DEFAULT_WINDOW) : since;
   }
 
   static List<Effect> effects(SpikeClient client, List<PutPolicyRequest> written, List<String> deleted, Instant since,

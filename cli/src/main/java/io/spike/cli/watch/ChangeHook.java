@@ -12,31 +12,31 @@ import org.jspecify.annotations.Nullable;
  * Runs a command after changes, one run at a time; changes during a run trigger one more. Its output goes to standard
  * error, because changes are printed on standard output.
  */
-final class Reaction implements AutoCloseable {
+final class ChangeHook implements AutoCloseable {
 
   private final String command;
   private final @Nullable Context context;
   private final Console console;
-  private final Semaphore due = new Semaphore(0);
+  private final Semaphore pending = new Semaphore(0);
   private final Thread thread;
 
   /** @param context from {@code --context}; null if not given */
-  Reaction(String command, @Nullable Context context, Console console) {
+  ChangeHook(String command, @Nullable Context context, Console console) {
     this.context = context;
     this.command = command;
     this.console = console;
-    this.thread = Thread.ofVirtual().name("exec").start(this::react);
+    this.thread = Thread.ofVirtual().name("exec").start(this::runOnTriggers);
   }
 
-  void due() {
-    due.release();
+  void trigger() {
+    pending.release();
   }
 
-  private void react() {
+  private void runOnTriggers() {
     try {
       while (true) {
-        due.acquire();
-        due.drainPermits();
+        pending.acquire();
+        pending.drainPermits();
         run();
       }
     } catch (InterruptedException _) {

@@ -3,7 +3,7 @@ package io.spike.cli.importing;
 import io.spike.api.Validation;
 import io.spike.cli.command.ClusterVerb;
 import io.spike.cli.command.Console;
-import io.spike.cli.connection.PlainCalls;
+import io.spike.cli.connection.RawHttpClient;
 import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Flag;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * {@code spike operator import --from-vault}. The token, namespace and TLS settings come from Vault's environment
  * variables.
  */
-final class FromVault {
+final class VaultImportCommand {
 
   static final Flag URL = Flag.value("URL",
       "address of a Vault or OpenBao server (env: VAULT_TOKEN, VAULT_NAMESPACE, VAULT_CACERT, "
@@ -40,7 +40,7 @@ final class FromVault {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private FromVault() {}
+  private VaultImportCommand() {}
 
   /** Validates the flags. The returned call runs the import and prints the report. */
   static ClusterVerb.Call prepare(Parsed parsed, Console console, boolean dryRun) throws CommandException {
@@ -60,17 +60,17 @@ final class FromVault {
     List<String> mounts = parsed.values("--mount");
     Format format = Format.of(parsed);
     ImportReport report = new ImportReport(dryRun);
-    return here -> {
-      try (PlainCalls ours = PlainCalls.open(console, parsed)) {
-        VaultTransport there = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace),
+    return target -> {
+      try (RawHttpClient targetHttp = RawHttpClient.open(console, parsed)) {
+        VaultTransport sourceTransport = new VaultTransport(client, from, headers("X-Vault-Token", token, namespace),
             VaultTransport.FIRST_BACKOFF);
-        VaultApi source = new VaultApi(there, new VaultToken(there, InstantSource.system()));
-        VaultApi destination = new VaultApi(new VaultTransport(ours.client(), ours.address(),
-            ours.token().isEmpty()
+        VaultApi source = new VaultApi(sourceTransport, new VaultToken(sourceTransport, InstantSource.system()));
+        VaultApi destination = new VaultApi(new VaultTransport(targetHttp.client(), targetHttp.address(),
+            targetHttp.token().isEmpty()
                 ? headers("X-Vault-Request", "true", tenant)
-                : headers("X-Vault-Token", ours.token(), tenant),
+                : headers("X-Vault-Token", targetHttp.token(), tenant),
             VaultTransport.FIRST_BACKOFF));
-        new VaultImporter(source, destination, here, tenant, dryRun, report, console).run(mounts);
+        new VaultImporter(source, destination, target, tenant, dryRun, report, console).run(mounts);
       } catch (IOException e) {
         throw new CommandException(ExitCode.UNAVAILABLE, "The import stopped: " + e.getMessage() + ".");
       } catch (InterruptedException _) {
@@ -79,7 +79,7 @@ final class FromVault {
       } finally {
         report.print(console.out(), format);
       }
-      return report.isWhole() ? ExitCode.OK : ExitCode.CONFLICT;
+      return report.isFullyImported() ? ExitCode.OK : ExitCode.CONFLICT;
     };
   }
 

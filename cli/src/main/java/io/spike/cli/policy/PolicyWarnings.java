@@ -10,16 +10,16 @@ import io.spike.client.SpikeException;
 import java.util.List;
 
 /** Lints policies as they are written. */
-final class PolicyAdvice {
+final class PolicyWarnings {
 
-  private PolicyAdvice() {}
+  private PolicyWarnings() {}
 
   /**
    * Prints the findings on standard error.
    *
    * @param strict whether findings, or a failed lint request, fail the command
    */
-  static void give(SpikeClient client, List<PutPolicyRequest> policies, boolean strict, Console console)
+  static void check(SpikeClient client, List<PutPolicyRequest> policies, boolean strict, Console console)
       throws CommandException {
     List<LintAnswer.Finding> findings = List.of();
     try {

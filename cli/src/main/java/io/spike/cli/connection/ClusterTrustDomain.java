@@ -6,9 +6,9 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Parsed;
 
 /** The trust domain of the cluster that commands connect to. */
-public final class HomeDomain {
+public final class ClusterTrustDomain {
 
-  private HomeDomain() {}
+  private ClusterTrustDomain() {}
 
   /** Reads it from the context, the environment or the development cluster in use. */
   public static String of(Parsed parsed, Console console) throws CommandException {

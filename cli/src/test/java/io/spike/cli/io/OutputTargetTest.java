@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TargetTest {
+class OutputTargetTest {
 
   /** Writes part of a file, says so, and waits. */
   static final class Writer {
@@ -21,7 +21,7 @@ class TargetTest {
           (_, _) -> {
             throw new AssertionError();
           });
-      try (Target target = Target.of("out", console)) {
+      try (OutputTarget target = OutputTarget.of("out", console)) {
         target.write('s');
         System.out.println("written");
         System.in.read();

@@ -17,9 +17,9 @@ import java.util.Optional;
  * Rewrites a backup to end at an earlier position. Separate so that help and completion do not load the store's
  * classes.
  */
-final class EarlierBackup {
+final class TruncatedBackup {
 
-  private EarlierBackup() {}
+  private TruncatedBackup() {}
 
   /**
    * Writes a copy of a backup, truncated after {@code sequence}.

@@ -23,25 +23,25 @@ import org.jspecify.annotations.Nullable;
  * @param token to send with each request; empty with mutual TLS
  * @param identity null with a token
  */
-public record PlainCalls(HttpClient client, URI address, String token,
+public record RawHttpClient(HttpClient client, URI address, String token,
     @Nullable SvidSource identity) implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Connects with the same node and identity as other commands. */
-  public static PlainCalls open(Console console, Parsed parsed) throws CommandException {
+  public static RawHttpClient open(Console console, Parsed parsed) throws CommandException {
     List<String> addresses = parsed.values(GlobalOptions.ADDR);
     ActiveContext active = ActiveContext.of(parsed, console);
     if (active.usesToken()) {
       TokenConnection connection = TokenConnection.of(active, addresses);
       String token = active.token(connection.addresses());
-      return new PlainCalls(client(Tls.clientWithoutSvid(connection.bundle(), connection.roles()::isNexus)),
+      return new RawHttpClient(client(Tls.clientWithoutSvid(connection.bundle(), connection.roles()::isNexus)),
           ClientSettings.parse(connection.addresses()).getFirst(), token, null);
     }
-    ConnectionConfig around = ConnectionConfig.of(active.console(), addresses);
+    ConnectionConfig config = ConnectionConfig.of(active.console(), addresses);
     try {
-      SvidSource identity = around.svid().open(TIMEOUT, _ -> true);
-      return new PlainCalls(client(Tls.client(identity, around.roles()::isNexus)), around.addresses().getFirst(), "",
+      SvidSource identity = config.svid().open(TIMEOUT, _ -> true);
+      return new RawHttpClient(client(Tls.client(identity, config.roles()::isNexus)), config.addresses().getFirst(), "",
           identity);
     } catch (IdentityUnavailableException e) {
       throw new CommandException(ExitCode.UNAVAILABLE, e.getMessage() + ".");
@@ -62,6 +62,6 @@ public record PlainCalls(HttpClient client, URI address, String token,
   /** Omits the token. */
   @Override
   public String toString() {
-    return "PlainCalls[" + address + "]";
+    return "RawHttpClient[" + address + "]";
   }
 }

@@ -12,20 +12,20 @@ import java.io.PrintStream;
 import java.util.List;
 
 /** Prints the usage and limits of a tenant's scopes. */
-final class PartText {
+final class ScopeText {
 
-  private PartText() {}
+  private ScopeText() {}
 
-  static void print(PrintStream out, Format format, List<Part> parts) {
-    RawJson json = RawJson.of(TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(parts, null)));
+  static void print(PrintStream out, Format format, List<Part> scopes) {
+    RawJson json = RawJson.of(TenantPartCodecs.ANSWER.encode(new TenantPartsAnswer(scopes, null)));
     new Renderer(out, format, Renderer.Style.INDENTED_LISTS).print(json, () -> {
       Table table = new Table("SCOPE", "RESOURCE", "USED", "LIMIT");
-      for (Part part : parts) {
+      for (Part scope : scopes) {
         for (TenantLimit limit : TenantLimit.values()) {
-          String use = TenantText.number(part.use(), limit);
-          String max = TenantText.number(part.limits(), limit);
+          String use = TenantText.number(scope.use(), limit);
+          String max = TenantText.number(scope.limits(), limit);
           if (!(use + max).isEmpty())
-            table.row(part.part(), limit.wire(), use, max);
+            table.row(scope.part(), limit.wire(), use, max);
         }
       }
       table.print(out);

@@ -17,11 +17,11 @@ import java.util.TreeSet;
  * arbitrary version, as number 0, per call. Live numbers are found by reading each one. Timestamps are collected from
  * repeated metadata calls and assigned in order, since that backend never drops a version.
  */
-final class NumberlessVersions {
+final class VersionProbe {
 
   /** Above this, collecting all timestamps by chance would take too many calls. */
-  private static final int MAX = 32;
-  private static final int CALLS_FOR_EACH = 24;
+  private static final int MAX_PROBED_VERSIONS = 32;
+  private static final int PROBES_PER_VERSION = 24;
 
   private final SpikeClient source;
   private final String path;
@@ -30,7 +30,7 @@ final class NumberlessVersions {
   private final List<Long> deleted = new ArrayList<>();
   private final TreeSet<Instant> times = new TreeSet<>();
 
-  private NumberlessVersions(SpikeClient source, String path, SecretMetadataAnswer first) {
+  private VersionProbe(SpikeClient source, String path, SecretMetadataAnswer first) {
     this.source = source;
     this.path = path;
     this.first = first;
@@ -38,20 +38,20 @@ final class NumberlessVersions {
 
   /** Throws {@link SpikeException}. */
   static SourceSecret read(SpikeClient source, String path, SecretMetadataAnswer first) {
-    return new NumberlessVersions(source, path, first).read();
+    return new VersionProbe(source, path, first).read();
   }
 
   private SourceSecret read() {
-    note(first);
+    collectTimes(first);
     for (long number = 1; number <= first.metadata().currentVersion(); number++) {
-      if (look(number)) {
+      if (probe(number)) {
         live.add(number);
       } else {
         deleted.add(number);
       }
     }
-    for (int calls = live.size() > MAX ? 0 : CALLS_FOR_EACH * live.size(); calls > 0 && !isComplete(); calls--) {
-      look(0);
+    for (int calls = live.size() > MAX_PROBED_VERSIONS ? 0 : PROBES_PER_VERSION * live.size(); calls > 0 && !isComplete(); calls--) {
+      probe(0);
     }
     SortedMap<Long, Instant> found = new TreeMap<>();
     Iterator<Instant> inOrder = times.iterator();
@@ -69,9 +69,9 @@ final class NumberlessVersions {
     return times.size() == live.size();
   }
 
-  private boolean look(long number) {
+  private boolean probe(long number) {
     try {
-      note(source.metadata(path, number));
+      collectTimes(source.metadata(path, number));
       return true;
     } catch (SpikeException e) {
       if (e.kind() != SpikeException.Kind.NOT_FOUND)
@@ -80,8 +80,8 @@ final class NumberlessVersions {
     }
   }
 
-  private void note(SecretMetadataAnswer answer) {
-    for (SecretVersion version : answer.versions().values()) {
+  private void collectTimes(SecretMetadataAnswer response) {
+    for (SecretVersion version : response.versions().values()) {
       if (version.deletedTime() == null)
         times.add(version.createdTime());
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an auditor asks and reads, line for line. */
 @Timeout(60)
-class AuditQuestionsTest {
+class AuditQueryTest {
 
   private static final String QUERY = "/v1/audit/query";
   private static final String USES = "/v1/audit/uses";
@@ -33,19 +33,19 @@ class AuditQuestionsTest {
 
   @Test
   void queryStopsPagingWhenStdoutCloses() {
-    nexus.answer(QUERY, 200,
+    nexus.respond(QUERY, 200,
         "{'records':[" + String.join(",", Collections.nCopies(100, record(9))) + "],'next':'n'}");
-    shell.unread = true;
+    shell.stdoutClosed = true;
     assertThat(shell.run("audit query --limit 0 -f json").exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
     assertThat(nexus.requests).hasSize(1);
   }
 
   @Test
   void queryPrintsAllPagesAsTableJsonAndCsv() {
-    nexus.answer(QUERY, 200, "{'records':[" + record(9) + "],'next':'n'}")
-        .answer(QUERY + " {'after':'n'}", 200, "{'records':[" + record(8) + "],'next':''}")
-        .answer(QUERY + " {'limit':1}", 200, "{'records':[" + record(9) + "],'next':'n'}")
-        .answer(QUERY + " {'after':'n','limit':1}", 200, "{'records':[" + record(8) + "],'next':''}");
+    nexus.respond(QUERY, 200, "{'records':[" + record(9) + "],'next':'n'}")
+        .respond(QUERY + " {'after':'n'}", 200, "{'records':[" + record(8) + "],'next':''}")
+        .respond(QUERY + " {'limit':1}", 200, "{'records':[" + record(9) + "],'next':'n'}")
+        .respond(QUERY + " {'after':'n','limit':1}", 200, "{'records':[" + record(8) + "],'next':''}");
     assertThat(shell.run("audit query --limit 0").out()).isEqualTo(
         """
             TIME                  OPERATION   PATH               VERSION  COUNT  OUTCOME  ACTOR         POLICY              POSITION
@@ -65,7 +65,7 @@ class AuditQuestionsTest {
   @Test
   void loginIsEscapedInEveryFormat() {
     String record = record(9).replace("}", ",'login':'=idp:a,\\u001b[2J\\nb'}");
-    nexus.answer(QUERY, 200, "{'records':[" + record + "],'next':'','login':'*'}").answer("/v1/audit/why", 200,
+    nexus.respond(QUERY, 200, "{'records':[" + record + "],'next':'','login':'*'}").respond("/v1/audit/why", 200,
         "{'position':'1.9','time':'2026-01-02T03:04:05Z','actor':'spiffe://a/b','login':'idp:a\\nb'}");
     assertThat(shell.run("audit query --login *").out()).contains("spiffe://a/b (login =idp:a,").hasLineCount(2)
         .doesNotContain("\u001b");
@@ -77,28 +77,28 @@ class AuditQuestionsTest {
 
   @Test
   void nodeIgnoringLoginFilterYieldsNoRecords() {
-    nexus.answer(QUERY, 200, "{'records':[" + record(9) + "],'groups':[{'key':'all','count':2}],'next':''}");
+    nexus.respond(QUERY, 200, "{'records':[" + record(9) + "],'groups':[{'key':'all','count':2}],'next':''}");
     assertThat(shell.run("audit query --login idp:a -f json")).isEqualTo(new Result(ExitCode.OK, "", ""));
     assertThat(shell.run("audit query --login idp:a --count").out()).isEqualTo("0\n");
   }
 
   @Test
   void countsAreSummedAcrossPages() {
-    nexus.answer(QUERY, 200, "{'records':[],'groups':[{'key':'all','count':4}],'next':'n'}")
-        .answer(QUERY + " {'after':'n','groupBy':'all'}", 200,
+    nexus.respond(QUERY, 200, "{'records':[],'groups':[{'key':'all','count':4}],'next':'n'}")
+        .respond(QUERY + " {'after':'n','groupBy':'all'}", 200,
             "{'records':[],'groups':[{'key':'all','count':3}],'next':''}");
     assertThat(shell.run("audit query --count")).isEqualTo(new Result(ExitCode.OK, "7\n", ""));
     assertThat(shell.run("audit query --count -f json").out()).isEqualTo("{\"count\":7,\"of\":\"all\"}\n");
-    nexus.answer(QUERY, 200, "{'records':[],'next':''}");
+    nexus.respond(QUERY, 200, "{'records':[],'next':''}");
     assertThat(shell.run("audit query --count").out()).isEqualTo("0\n");
-    nexus.answer(QUERY, 200, "{'records':[],'groups':[{'key':'a','count':1},{'key':'b','count':3}],'next':''}");
+    nexus.respond(QUERY, 200, "{'records':[],'groups':[{'key':'a','count':1},{'key':'b','count':3}],'next':''}");
     assertThat(shell.run("audit query --group-by path").out()).isEqualTo("COUNT  PATH\n3      b\n1      a\n");
   }
 
   @Test
   void emptyResultPrintsHintOnTerminal() {
     shell.terminal = true;
-    nexus.answer(QUERY, 200, "{'records':[],'next':''}").answer(USES, 200, "{'uses':[],'next':''}");
+    nexus.respond(QUERY, 200, "{'records':[],'next':''}").respond(USES, 200, "{'uses':[],'next':''}");
     assertThat(shell.run("audit query").err()).isEqualTo("spike: no matching records\n");
     assertThat(shell.run("audit who-read a").err()).isEqualTo("spike: no reads of this secret are recorded\n");
     assertThat(shell.run("audit rotation-debt").err()).isEqualTo("spike: no secrets need rotation\n");
@@ -110,8 +110,8 @@ class AuditQuestionsTest {
 
   @Test
   void blastRadiusIncludesExportedTenant() {
-    nexus.answer(QUERY, 200, "{'records':[],'groups':[{'key':'tenant export','count':1}],'next':''}")
-        .answer(USES, 200, "{'uses':[{'path':'tenants/acme/','actor':'spiffe://a/b','read':true,'exported':true,"
+    nexus.respond(QUERY, 200, "{'records':[],'groups':[{'key':'tenant export','count':1}],'next':''}")
+        .respond(USES, 200, "{'uses':[{'path':'tenants/acme/','actor':'spiffe://a/b','read':true,'exported':true,"
             + "'version':0,'count':1,'first':'2026-01-02T03:04:05.6Z','last':'2026-01-02T03:04:05.6Z','policy':'role r',"
             + "'grant':'0.0','state':'current','allowed':true}],'next':''}");
     Result radius = shell.run("audit blast-radius spiffe://a/b -f json");
@@ -132,9 +132,9 @@ class AuditQuestionsTest {
   void incompleteResultIsMarkedInOutputAndExitCode(String command) {
     for (String route : List.of(QUERY, USES, "/v1/audit/who-can", "/v1/audit/unused", "/v1/audit/diff",
         "/v1/acl/simulate")) {
-      nexus.answer(route, 200, "{'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
+      nexus.respond(route, 200, "{'gaps':[{'reason':'tenant_sealed','tenant':'shut','message':'shut is sealed'}]}");
     }
-    nexus.answer("/v1/audit/why", 404, "{'err':'api_not_found'}");
+    nexus.respond("/v1/audit/why", 404, "{'err':'api_not_found'}");
     shell.terminal = true;
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.INCOMPLETE);
@@ -151,7 +151,7 @@ class AuditQuestionsTest {
 
   @Test
   void rotationDebtExplainsCarriedOverValues() {
-    nexus.answer(USES + " {'ignoreKeys':['user','host']}", 200, """
+    nexus.respond(USES + " {'ignoreKeys':['user','host']}", 200, """
         {'uses':[{'path':'a','version':1,'state':'current','carried':{'version':2,'keyCount':1,'keys':['password']}},
           {'path':'b','version':1,'state':'current','carried':{'version':3,'keyCount':2}},
           {'path':'c','version':1,'state':'current','carried':{'version':4,'assumed':true}}]}""");
@@ -162,9 +162,9 @@ class AuditQuestionsTest {
 
   @Test
   void positionsFromAnotherLogAreRejected() {
-    nexus.answer("/v1/audit/key", 200, "key", "X-Spike-Position", "2.90").answer(QUERY, 200, "{}")
-        .answer("/v1/audit/log", 200, "{'entries':[],'next':99,'newest':90}")
-        .answer("/v1/audit/log {'from':80,'to':80,'kind':''}", 200,
+    nexus.respond("/v1/audit/key", 200, "key", "X-Spike-Position", "2.90").respond(QUERY, 200, "{}")
+        .respond("/v1/audit/log", 200, "{'entries':[],'next':99,'newest':90}")
+        .respond("/v1/audit/log {'from':80,'to':80,'kind':''}", 200,
             "{'entries':[{'position':'2.80'}],'next':81,'newest':90}");
     assertThat(shell.run("operator log --from 1.14 --to 2.85").exitCode()).isEqualTo(ExitCode.OK);
     assertThat(nexus.requests.getLast()).isEqualTo("/v1/audit/log {'from':14,'to':85,'kind':''}");
@@ -180,7 +180,7 @@ class AuditQuestionsTest {
 
   @Test
   void queryReportsUnknownTenant() {
-    nexus.answer(QUERY, 404, "{'err':'api_not_found'}");
+    nexus.respond(QUERY, 404, "{'err':'api_not_found'}");
     assertThat(shell.run("audit query --tenant nosuch"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "", "Error: Tenant 'nosuch' does not exist.\n"));
   }
