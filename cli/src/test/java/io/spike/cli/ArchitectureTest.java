@@ -34,13 +34,13 @@ class ArchitectureTest {
       .that(not(belongToAnyOf(RaftRecover.class)))
       .should().dependOnClassesThat(belongToAnyOf(SurvivorBackup.class));
 
-  /** Shards come from the Keepers as locked bytes. */
+  /** Shards are held in {@link SecretBytes}, which belongs to the store module. */
   @ArchTest
   static final ArchRule STORE_IS_USED_ONLY_FOR_SECRET_BYTES_AND_BACKUPS = noClasses()
       .that(resideOutsideOfPackage("io.spike.cli.backup..")).should()
       .dependOnClassesThat(resideInAPackage("io.spike.store..").and(not(belongToAnyOf(SecretBytes.class))));
 
-  /** What the quick commands load must be on the short class path of the launcher, which names the others, and fit into its AOT cache. */
+  /** The launcher gives quick commands a short class path and an AOT cache; it lists the commands that need more. */
   @ArchTest
   static final ArchRule QUICK_COMMANDS_NEED_ONLY_THE_SHORT_CLASS_PATH = noClasses()
       .that(resideInAPackage("io.spike.cli..")

@@ -139,7 +139,7 @@ class AuditCommandsTest {
             + " checkpoint covers 6 entries, but the older one covers 8."));
     try (TestAuditLog fork = log.fork(directory.resolve("fork"))) {
       assertThat(fork.key()).isEqualTo(log.key());
-      assertThat(consistency(first, fork.consistency(6)).exitCode()).as("the same until there").isEqualTo(ExitCode.OK);
+      assertThat(consistency(first, fork.consistency(6)).exitCode()).as("the fork shares this prefix").isEqualTo(ExitCode.OK);
       String forked = "Consistency check failed: the log was forked: cannot prove that the %d entries of its latest checkpoint"
           + " start with the 8 entries of the older one.";
       assertThat(consistency(newest, fork.consistency(8))).isEqualTo(verificationFailure(forked.formatted(10)));

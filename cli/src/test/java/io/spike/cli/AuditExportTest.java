@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code spike audit export} and {@code tail}: each entry once or more, in order, to sinks of this machine. */
+/** {@code spike audit export} and {@code tail} deliver each entry at least once and in order. */
 class AuditExportTest {
 
   private static final String LOG = "/v1/audit/log";
@@ -91,7 +91,7 @@ class AuditExportTest {
     assertThat(Files.readAllLines(file)).hasSize(1).first().asString().startsWith("{\"position\":\"1.3\"");
   }
 
-  /** As nodes that do not yet say why details are missing send it. */
+  /** An entry from an older node, which does not report why details are missing. */
   private static String entry(int at, int tenant, boolean kept, boolean opened) {
     return "{'position':'1." + at + "','time':'2026-01-02T03:04:05Z','stamp':'2026-01-02T03:04:05Z','tenant':" + tenant
         + ",'tenantName':'t" + tenant + "','kind':'SecretWritten','parts':[{'part':1,'kept':" + kept + "}]"

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an auditor asks and reads, line for line. */
+/** Output and exit codes of the audit query commands. */
 @Timeout(60)
 class AuditQueryTest {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reports on the log, line for line. */
+/** {@code spike audit diff} and {@code replay}, {@code spike why} and {@code spike policy simulate}. */
 class AuditReportsTest {
 
   private static final String DIFF = "/v1/audit/diff";
@@ -64,11 +64,11 @@ class AuditReportsTest {
     Process replay = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), Spike.class.getName(), "audit", "replay", "--to", "1.7", "--", "sh",
         "-c",
-        "trap 'echo told; exit 7' TERM; echo runs; while :; do sleep 0.1; done").start();
+        "trap 'echo terminated; exit 7' TERM; echo runs; while :; do sleep 0.1; done").start();
     try (BufferedReader out = replay.inputReader()) {
       assertThat(out.readLine()).isEqualTo("runs");
       replay.toHandle().destroy();
-      assertThat(out.readLine()).isEqualTo("told");
+      assertThat(out.readLine()).isEqualTo("terminated");
       assertThat(replay.waitFor()).isEqualTo(7);
     }
   }

@@ -20,13 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cipher's commands, with SPIKE's flags; and taking over a key, from shards as its recovery files hold them. */
+/** The {@code spike cipher} commands, and importing a cipher key from upstream SPIKE. */
 class CipherCommandsTest {
 
   private static final String ENCRYPT = "/v1/cipher/encrypt";
   private static final String DECRYPT = "/v1/cipher/decrypt";
   private static final String IMPORT = "/v1/keys/cipher/import";
-  /** Vectors of the specification: root key 01..20 of a Go deployment, threshold 2, and what it encrypted. */
+  /** Test vectors from upstream SPIKE: a root key, two of its shards (threshold 2) and a ciphertext. */
   private static final String KEY = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20";
   private static final String SHARD_1 = "spike:1:af236f32fa2a813f8bcb40fbaf87b2f4ded823a83c257443fea67d20d4c431e9";
   private static final String SHARD_3 = "spike:3:0b664792e47375ac914dacdaf47afabf00964f753c14f191e24baba44b4a0cd9";
@@ -91,7 +91,7 @@ class CipherCommandsTest {
     assertThat(result.err()).startsWith("Error: Invalid request: ").endsWith(" responded: it does not open.\n");
     assertThat(directory).isDirectoryContaining("glob:**/old.blob").isDirectoryNotContaining("glob:**/*out*");
     assertThat(shell.run("cipher decrypt -f old.blob -o old.blob").exitCode()).isEqualTo(ExitCode.USAGE);
-    assertThat(directory.resolve("old.blob")).as("what was there is kept").isNotEmptyFile();
+    assertThat(directory.resolve("old.blob")).as("the existing file is kept").isNotEmptyFile();
     assertThat(shell.run("cipher decrypt -f old.blob -o none/out").exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(shell.run("cipher decrypt -f none").err()).isEqualTo("Error: Input file does not exist: none\n");
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people save as {@code .env}, each form with the value that shells, Docker and libraries read from it. */
+/** Parses {@code .env} files as shells, Docker and dotenv libraries do. */
 class EnvFileTest {
 
   private static final String ORDINARY = """

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@code spike operator import}: what is asked of the source, what is sent here, and what the report says of the rest. */
+/** {@code spike operator import}: requests to the source and the target, and the report of what was skipped. */
 class ImportCommandTest {
 
   private static final String LIST = "/v1/store/secrets?action=list";
@@ -117,7 +117,7 @@ class ImportCommandTest {
     assertThat(target.requests).noneMatch(request -> request.startsWith(PUT_POLICY + " "));
   }
 
-  /** What Go's server with its database shows: number 0, the times of another version from call to call. */
+  /** Upstream SPIKE with a database reports version number 0, and timestamps that vary between calls. */
   @Test
   void missingVersionNumbersAndTimesAreProbed() {
     String one = metadata(3, 2, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is typed arrives as it is, or nothing is done: {@code spike} as a process, without its launcher. */
+/** Runs {@code spike} as a process without its launcher: input that the JVM cannot decode must be rejected. */
 class LocaleCheckTest {
 
   private static final String NO_LOCALE = " contains non-ASCII characters, which require a UTF-8 locale;"
@@ -41,13 +41,13 @@ class LocaleCheckTest {
         .isEqualTo("Error: the variable SPIKE_ADDR" + NO_LOCALE);
   }
 
-  /** It goes as far as the address, which is none. */
+  /** The command passes the locale check and fails on the invalid address. */
   @Test
   void asciiNeedsNoLocale() throws Exception {
     assertThat(runAndCapture(Map.of(), "plain", "SPIKE_ADDR=ftp://here")).contains("ftp://here").hasLineCount(1);
   }
 
-  /** The value and the variable are given with octal escapes, for this JVM may have no locale for their characters either. */
+  /** The value and the variable use octal escapes, because this JVM's locale may not support them either. */
   private String runAndCapture(Map<String, String> environment, String value, String variable) throws Exception {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder shell = new ProcessBuilder(List.of("/bin/sh", "-c",
@@ -56,7 +56,7 @@ class LocaleCheckTest {
     shell.environment().keySet()
         .removeIf(name -> name.startsWith("SPIKE_") && !name.equals("SPIKE_CI_MARK") || name.startsWith("LC_")
             || name.equals("LANG"));
-    // Whoever goes too far finds nobody.
+    // If a command gets as far as connecting, it must not find a real Workload API.
     shell.environment().put("SPIFFE_ENDPOINT_SOCKET", "unix://" + directory.resolve("none.sock"));
     shell.environment().putAll(environment);
     Process process = shell.start();

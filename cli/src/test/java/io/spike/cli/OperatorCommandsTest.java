@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recovery files are SPIKE's, byte for byte (spike-go.md 9.2 and appendix C). */
+/** Recovery files match upstream SPIKE's byte for byte. */
 class OperatorCommandsTest {
 
   private static final String RECOVER = "/v1/operator/recover";
@@ -73,7 +73,7 @@ class OperatorCommandsTest {
     Result rejected = shell.run("operator recover");
     assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(rejected.err()).contains(shards + " is not empty; use --force");
-    assertThat(nexus.requests).as("nobody is asked for shards that nobody could keep").isEmpty();
+    assertThat(nexus.requests).as("shards that cannot be saved are not requested").isEmpty();
 
     nexus.respond(RECOVER, 401, "{'shards':null,'err':'access_unauthorized'}");
     assertThat(shell.run("operator recover --force").exitCode()).isEqualTo(ExitCode.DENIED);
@@ -117,7 +117,7 @@ class OperatorCommandsTest {
     Result wrong = shell.run("operator restore");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
     assertThat(wrong.err()).contains("shard 2 is not valid for root epoch 1").doesNotContain("abab");
-    assertThat(shell.run("operator restore " + text(2, "ab")).exitCode()).as("never on the command line")
+    assertThat(shell.run("operator restore " + text(2, "ab")).exitCode()).as("a shard is rejected as an argument")
         .isEqualTo(ExitCode.USAGE);
   }
 

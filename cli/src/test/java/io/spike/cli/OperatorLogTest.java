@@ -13,7 +13,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code spike operator log}, line for line. */
 class OperatorLogTest {
 
   private static final String LOG = "/v1/audit/log";
@@ -88,7 +87,7 @@ class OperatorLogTest {
     nexus.respond(LOG, 200, "{'entries':[],'next':8,'newest':7}").respond(next, 503, "{'err':'state_not_ready'}");
     var following = new FutureTask<>(() -> shell.run("operator log --follow --timeout 2s"));
     Thread thread = Thread.ofVirtual().start(following);
-    // Repetitions of a call have its ID.
+    // Retries reuse the request ID, so a third ID shows that a whole call has timed out.
     await().until(() -> new HashSet<>(nexus.requestIds).size() > 2);
     nexus.respond(next, 200, "{'entries':[" + ENTRY + "],'next':9,'newest':8}")
         .respond(LOG, 200, "{'entries':[],'next':9,'newest':8}");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Outputs are SPIKE's, byte for byte (spike-go.md 9.2 and appendix E); exit codes are ours. */
+/** Output matches upstream SPIKE's byte for byte; exit codes do not. */
 class PolicyCommandsTest {
 
   private static final String PUT = "/v1/acl/policy";
@@ -72,7 +72,7 @@ class PolicyCommandsTest {
     assertThat(exists.exitCode()).isEqualTo(ExitCode.CONFLICT);
   }
 
-  /** What the multi-tenancy guide of SPIKE has people type. */
+  /** The templates are the policies of upstream SPIKE's multi-tenancy guide. */
   @Test
   void createUsesTemplateAndFlagsOverrideIt() {
     nexus.respond(PUT, 200, "{}");

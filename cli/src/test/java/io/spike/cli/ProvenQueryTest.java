@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code spike audit query --prove}, from the answers of a node to both verifiers. */
+/** Checks the output of {@code spike audit query --prove} with the Java and Python verifiers. */
 class ProvenQueryTest {
 
   private static final String QUERY = "/v1/audit/query";

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Help, completion and mistyped commands see all commands, on the class path of quick ones, which has no server. */
+/** Help, completion and suggestions need the whole command tree, on a class path without the server modules. */
 class QuickClassPathTest {
 
   private static final Pattern SERVERS = Pattern

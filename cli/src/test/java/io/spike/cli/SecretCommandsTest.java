@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Outputs are SPIKE's, byte for byte; exit codes are ours. */
+/** Output matches upstream SPIKE's byte for byte; exit codes do not. */
 class SecretCommandsTest {
 
   private static final String WRITE = "/v1/secrets/write";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Copy, move, diff, rollback and generated values: the requests that they send, and what they say when one fails. */
+/** The requests and error messages of copy, move, diff, rollback and generated values. */
 class SecretToolsTest {
 
   private static final String READ = Routes.SECRETS_JSON_READ;

@@ -26,22 +26,21 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/** Runs {@code spike} in this JVM, as a shell would: arguments, environment and standard input in, two streams out. */
+/** Runs {@code spike} in this JVM with given arguments, environment and standard input, and captures its output. */
 final class Shell {
 
   private static final SpiffeId PILOT = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
 
-  /** Where nobody listens, and nobody else can as long as this JVM lives. */
+  /** A port without a listener, reserved for the life of this JVM. */
   static final URI UNREACHABLE = unreachableAddress();
 
-  /** What came out. */
   record Result(int exitCode, String out, String err) {}
 
   final Map<String, String> environment = new HashMap<>();
   final AtomicInteger connections = new AtomicInteger();
   byte[] input = new byte[0];
   boolean terminal;
-  /** Whether nobody reads standard output any more. */
+  /** Simulates a closed pipe on standard output. */
   boolean stdoutClosed;
   Path directory = Path.of("/");
   private final Connector connector;
@@ -71,7 +70,7 @@ final class Shell {
     }
   }
 
-  /** Every client goes to {@code address}, under a superuser's identity that needs no Workload API. */
+  /** Connects every client to {@code address} as a superuser, without a Workload API. */
   static Shell connectedTo(URI address) {
     return connectedTo(() -> address);
   }
@@ -84,7 +83,7 @@ final class Shell {
     });
   }
 
-  /** As {@link #connectedTo(URI)}, but what names addresses gets those. */
+  /** Like {@link #connectedTo(URI)}, but a command's own addresses take precedence. */
   static Shell withDefaultAddress(URI address) {
     return new Shell((_, options) -> {
       try (SvidSource source = FakeNexus.AUTHORITY.svidSource(PILOT)) {
@@ -95,7 +94,7 @@ final class Shell {
     });
   }
 
-  /** Clients come about as they do for users. */
+  /** Connects as in production, through contexts and the Workload API. */
   static Shell real() {
     return new Shell(new ContextConnector());
   }
@@ -120,7 +119,6 @@ final class Shell {
     return run(command.isEmpty() ? new String[0] : command.split(" "));
   }
 
-  /** Runs one command. */
   Result run(String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();

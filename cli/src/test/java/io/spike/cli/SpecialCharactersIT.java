@@ -20,15 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Values and names that quoting, line ends, types and encodings spoil: every way in and every way out, to the byte. */
+/** Keys and values with quotes, line endings and unusual characters survive every input and output format unchanged. */
 @Tag("packaging")
 class SpecialCharactersIT {
 
   private static final String PEM = "-----BEGIN PRIVATE KEY-----\nMIIB+a/b==\n-----END PRIVATE KEY-----\n";
-  /** With its name and the signs of JSON around it, it is as long as a version may be. */
+  /** With its key and JSON syntax, this value has exactly the maximum size. */
   private static final String LONG = "x"
       .repeat(Limits.MAX_VALUE_BYTES - "{'spring.datasource.password':''}".length());
-  /** What base64 makes of more would be too long. */
+  /** Base64 of a longer file would exceed the value size limit. */
   private static final int MAX_FILE_BYTES = 700_000;
   private static final int DOCKER_LINE = 64 * 1024;
 
@@ -57,7 +57,7 @@ class SpecialCharactersIT {
   private int compared;
 
   private void assertSameValue(String variant, String name, String value, String actual) {
-    assertThat(actual.equals(value)).as("%s of %s gave %s", variant, name, actual.length() > 200 ? "much" : actual).isTrue();
+    assertThat(actual.equals(value)).as("%s of %s gave %s", variant, name, actual.length() > 200 ? "a long value" : actual).isTrue();
     compared++;
   }
 
@@ -88,7 +88,7 @@ class SpecialCharactersIT {
       assertEveryOutputFormat(shell, "ä b/--raw/" + name, name, value);
       assertBase64RoundTrip(shell, name, value);
     }
-    System.out.println(compared + " comparisons of awkward values, all the same to the byte");
+    System.out.println(compared + " comparisons of values with special characters, all identical");
     assertThat(compared).isGreaterThan(12 * (5 + 11));
   }
 
@@ -129,7 +129,7 @@ class SpecialCharactersIT {
     return String.valueOf(((Map<?, ?>) Objects.requireNonNull(map)).get(name));
   }
 
-  /** The one variable of the file, as any POSIX shell has it. */
+  /** The value of the file's only variable, as a POSIX shell reads it. */
   private String inShell() throws IOException, InterruptedException {
     Path out = directory.resolve("shell.out");
     Process shell = new ProcessBuilder("sh", "-c",

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is said of tenants without asking a cluster: how to keep them apart, and what SPIRE has to know. */
+/** {@code spike tenant advise} and {@code spire-entries}, which need no cluster. */
 class TenantAdviceTest {
 
   private final Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
@@ -18,7 +18,6 @@ class TenantAdviceTest {
     shell.environment.put("SPIKE_TRUST_ROOT", "example.org");
   }
 
-  /** As SPIKE's guide to multi-tenancy has them. */
   @Test
   void dedicatedEntriesMatchUpstreamGuide() {
     assertThat(shell.run("tenant spire-entries pepsi").out()).contains("""
@@ -36,7 +35,7 @@ class TenantAdviceTest {
         """);
   }
 
-  /** Else nobody could save its recovery shards. */
+  /** Without the recover role, nobody could export the recovery shards. */
   @Test
   void dedicatedEntriesGiveEachPilotRoleItsOwnAccount() {
     assertThat(shell.run("tenant spire-entries pepsi --as yaml").out()).containsSubsequence(
@@ -67,7 +66,6 @@ class TenantAdviceTest {
     assertThat(shell.run("tenant spire-entries pepsi --part team-a").exitCode()).isEqualTo(ExitCode.USAGE);
   }
 
-  /** Every way through the tree of questions. */
   @ParameterizedTest
   @CsvSource({"--isolation yes --external yes, Use one deployment per tenant",
       "--isolation yes --external no, 'Use one deployment with a scoped pilot per tenant'",

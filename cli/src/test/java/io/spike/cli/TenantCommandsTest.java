@@ -145,7 +145,7 @@ class TenantCommandsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-      tenant create acme --limit wishes=3   | unknown limit 'wishes': expected one of secrets, versions, bytes, policies, value-bytes, requests.
+      tenant create acme --limit widgets=3   | unknown limit 'widgets': expected one of secrets, versions, bytes, policies, value-bytes, requests.
       tenant create acme --limit secrets=-1 | limit secrets must be a whole number of 0 or more, not '-1'.
       tenant update acme --limit secrets    | --limit takes NAME=VALUE.
       tenant update acme --part team-a      | --part requires at least one --limit and cannot be used with other tenant settings.
@@ -180,7 +180,7 @@ class TenantCommandsTest {
     assertThat(active.exitCode()).isEqualTo(ExitCode.CHANGES);
     assertThat(active.out()).containsPattern("tenant-without-storage-limit +fairness +1 +fail +acme");
     nexus.respond("/v1/secrets/names", 429, "{'err':'tenant_rate_reached'}");
-    assertThat(shell.run("tenancy check").out()).as("a tenant that has as many requests as it may")
+    assertThat(shell.run("tenancy check").out()).as("a rate-limited tenant gives the same result")
         .isEqualTo(active.out());
     nexus.respond("/v1/tenants?action=list", 200, ACME.replace("'active'", "'erased'"));
     Result erased = shell.run("tenancy check --level 3");

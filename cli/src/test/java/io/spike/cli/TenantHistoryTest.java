@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a tenant brings along of its old log, judged by both verifiers with neither cluster. */
+/** Checks a tenant's exported history offline, with the Java and Python verifiers. */
 class TenantHistoryTest {
 
   private static final int MAX = 4;

@@ -51,7 +51,7 @@ class TenantManifestsTest {
     assertThat(shell.run("tenant", "manifests", "acme", "--admin-group", "a\nb").err()).contains("control characters");
   }
 
-  /** Gator tests that file. */
+  /** The example is the file that the gator tests cover. */
   @Test
   void gatekeeperMutationsMatchExample() throws Exception {
     String example = Files.readString(Path.of("../deploy/policies/gatekeeper/mutations/acme.yaml"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tenants that go back, and move. */
+/** {@code spike tenant restore}, {@code export} and {@code import}. */
 class TenantMoveCommandsTest {
 
   private static final String RESTORE = "/v1/tenants/restore";

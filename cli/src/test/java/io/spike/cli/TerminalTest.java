@@ -16,17 +16,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person sees of {@code spike}, run as a process on a terminal. */
+/** Runs {@code spike} as a process on a pseudo-terminal. */
 class TerminalTest {
 
   private static final SpiffeId RESTORER = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/restore");
   private static final SpiffeId SUPERUSER = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
   private static final String CTRL_D = "\u0004";
 
-  /** Arguments: a prompt, what to type at it, the command. Prints what the terminal showed; ends as the command did. */
+  /**
+   * Arguments: a prompt, the text to type at it, the command. Prints the terminal output and exits as the command did.
+   */
   private static final String TYPIST = """
       import os, pty, signal, sys
-      signal.alarm(60)  # who waits for a prompt that does not come ends, too
+      signal.alarm(60)  # do not wait forever for the prompt
       prompt, text, command = sys.argv[1].encode(), sys.argv[2].encode(), sys.argv[3:]
       pid, terminal = pty.fork()
       if pid == 0:
@@ -35,7 +37,7 @@ class TerminalTest {
       while True:
           try:
               shown += os.read(terminal, 4096)
-          except OSError:  # everybody on the terminal has gone
+          except OSError:  # the command has closed the terminal
               break
           if not typed and prompt in shown:
               os.write(terminal, text)
@@ -92,7 +94,7 @@ class TerminalTest {
     assertThat(nexus.requests).isEmpty();
   }
 
-  /** What the terminal showed. */
+  /** Returns the terminal output. */
   private String runOnTerminal(SpiffeId who, String prompt, String text, int exitCode, String... words)
       throws Exception {
     List<String> command = new ArrayList<>(List.of("python3", "-c", TYPIST, prompt, text,
@@ -102,7 +104,7 @@ class TerminalTest {
     ProcessBuilder python = new ProcessBuilder(command).redirectErrorStream(true);
     try (DevWorkloadApi workloadApi = DevWorkloadApi.start(FakeNexus.AUTHORITY, true)) {
       String socket = workloadApi.listen(directory.resolve("w.sock"), Registrations.everyone(who)).endpoint();
-      // As the launcher has it.
+      // The launcher sets this too.
       python.environment().put("LC_ALL", "C.UTF-8");
       python.environment().put("SPIFFE_ENDPOINT_SOCKET", socket);
       python.environment().put("SPIKE_ADDR", nexus.address().toString());

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code spike watch}, up to the answer that ends it. */
 class WatchCommandTest {
 
   private static final String CHANGES = "{'position':'1.7'}\n{'position':'1.8','time':'2026-01-02T03:04:05.6Z',"

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Heads of the log that an outside witness signs: asked for, accepted, and required. */
+/** Requesting and verifying a witness's cosignature on checkpoints. */
 class WitnessTest {
 
   private static final String CHECKPOINT = "/v1/audit/checkpoint";
@@ -75,7 +75,7 @@ class WitnessTest {
 
     nexus.respond(CHECKPOINT, 200, newest).respond("/v1/audit/consistency {'size':6,'to':8}", 200, log.consistency(6));
     assertThat(signed("audit checkpoint").out()).startsWith(newest + "\u2014 witness.example.org/w1 ");
-    assertThat(signed("audit checkpoint").exitCode()).as("the same once more").isZero();
+    assertThat(signed("audit checkpoint").exitCode()).as("the same checkpoint is signed again").isZero();
 
     nexus.respond(CHECKPOINT, 200, first);
     assertThat(signed("audit checkpoint")).isEqualTo(new Result(ExitCode.VERIFICATION_FAILED, "",
@@ -103,7 +103,7 @@ class WitnessTest {
       Path bundle = file("bundle.json", signed(command).out());
       String verify = "audit verify " + bundle + " --log-key " + log.key();
       Shell offline = Shell.connectedTo(Shell.UNREACHABLE);
-      assertThat(offline.run(verify).exitCode()).as("without asking for it").isZero();
+      assertThat(offline.run(verify).exitCode()).as("the cosignature is optional").isZero();
       assertThat(offline.run(verify + " --witness-key " + witness.key()).out())
           .endsWith("Witness    witness.example.org/w1, 2027-01-15T08:00:00Z\n");
       assertThat(python(bundle)).startsWith("proven")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole way a user's command goes: socket, identity, cluster. */
+/** How a command finds its Workload API socket, identity and cluster. */
 class WorkloadConnectorTest {
 
   private static final SpiffeId PILOT = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
@@ -52,7 +52,7 @@ class WorkloadConnectorTest {
 
   private void writeDevFile(long pid) throws IOException {
     Path data = Files.createDirectories(directory.resolve(".spike"));
-    // Any on which somebody listens.
+    // Any listening socket makes the cluster look alive.
     Path control = directory.resolve("w.sock");
     Files.writeString(data.resolve("dev.json"), """
         {"pid":%d,"socket":"%s","addresses":["%s"],"trustRoot":"spike.ist","bundle":"%s/ca.pem","control":"%s"}

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Bundles as a server makes them, and forged ones, judged by our verifier and by examples/verify.py, which was written from
- * docs/verify.md alone: both must come to the same verdict.
+ * The Java verifier and examples/verify.py must agree on genuine and forged bundles. The Python verifier follows only
+ * docs/verify.md.
  */
 class BundleVerifierTest {
 
@@ -73,7 +73,7 @@ class BundleVerifierTest {
     return new String(AuditCodecs.BUNDLE.encode(bundle), UTF_8);
   }
 
-  /** Every entry that is covered, and one whose descriptor is not opened: it proves less, and says less. */
+  /** A bundle for every entry under the checkpoint, and one without its descriptor. */
   private static List<String> genuine() {
     List<String> genuine = new ArrayList<>();
     for (long sequence = 1; sequence <= log.size(); sequence++) {
@@ -91,7 +91,7 @@ class BundleVerifierTest {
         record);
   }
 
-  /** Name of the forgery to its JSON. */
+  /** Forged bundles as JSON, by description. */
   private static Map<String, String> forged() {
     Map<String, String> forged = new LinkedHashMap<>();
     String json = log.json(SECRET);
@@ -128,7 +128,7 @@ class BundleVerifierTest {
     return forged;
   }
 
-  /** One character of each string and number, at three places: another letter, another base64 digit, another digit. */
+  /** Changes the first, middle and last character of each string and number. */
   private static void flipEachField(String json, Map<String, String> forged) {
     Matcher values = Pattern.compile(":(\"(?:[^\"\\\\]|\\\\.)+\"|[0-9]+)|(\"[A-Za-z0-9+/]{43}=\")").matcher(json);
     while (values.find()) {
@@ -148,7 +148,7 @@ class BundleVerifierTest {
     return (char) ('1' + (old - '0') % 9);
   }
 
-  // ---- ours
+  // ---- Java verifier
 
   @Test
   void everyEntryUnderCheckpointVerifies() {
@@ -172,7 +172,6 @@ class BundleVerifierTest {
         .allSatisfy((name, json) -> assertThat(isProven(json)).as(name + ": " + json).isFalse());
   }
 
-  /** Whatever byte of the file it is, and whichever bit. */
   @Test
   void bundleWithAnyByteChangedIsRejected() {
     byte[] json = log.json(SECRET).getBytes(UTF_8);
@@ -210,7 +209,7 @@ class BundleVerifierTest {
     assertThat(kinds).allSatisfy((code, name) -> assertThat(python).contains(code + ": \"" + name + "\""));
   }
 
-  // ---- theirs
+  // ---- Python verifier
 
   @Test
   void pythonVerifierAgreesWithJava() throws Exception {
@@ -223,12 +222,12 @@ class BundleVerifierTest {
       changed[at] ^= (byte) (1 << at % 8);
       bundles.add(changed);
     }
-    List<Boolean> ours = bundles.stream().map(BundleVerifierTest::isProven).toList();
-    assertThat(ours).contains(true, false);
-    assertThat(python(log.key(), bundles)).isEqualTo(ours);
+    List<Boolean> javaResults = bundles.stream().map(BundleVerifierTest::isProven).toList();
+    assertThat(javaResults).contains(true, false);
+    assertThat(python(log.key(), bundles)).isEqualTo(javaResults);
   }
 
-  /** Whoever writes a verifier by docs/verify.md tries it on these. */
+  /** docs/verify.md offers these samples to authors of other verifiers. */
   @Test
   void bothVerifiersAcceptOnlyGenuineSample() throws Exception {
     Path keyFile = SAMPLES.resolve("log.key");
@@ -246,7 +245,7 @@ class BundleVerifierTest {
     assertThat(Files.readAllLines(PYTHON_VERIFIER)).hasSizeLessThanOrEqualTo(520);
   }
 
-  /** Its verdicts; a line begins with "proven" or "not proven". */
+  /** Returns whether the Python verifier accepts each bundle. */
   private static List<Boolean> python(String key, List<byte[]> bundles) throws Exception {
     List<String> command = new ArrayList<>(List.of("python3", PYTHON_VERIFIER.toString(), key));
     for (int i = 0; i < bundles.size(); i++) {

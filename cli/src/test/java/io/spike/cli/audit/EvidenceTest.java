@@ -13,7 +13,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files of proofs. */
 class EvidenceTest {
 
   @TempDir
@@ -24,7 +23,7 @@ class EvidenceTest {
     PrintStream discard = new PrintStream(OutputStream.nullOutputStream());
     Console console = new Console(InputStream.nullInputStream(), discard, discard, Map.of(), directory, false,
         (_, _) -> {
-          throw new AssertionError("nothing is asked");
+          throw new AssertionError("no connection is expected");
         });
     assertThatThrownBy(() -> Evidence.write("proof", new byte[64 << 20], console)).isInstanceOf(CommandException.class)
         .hasMessageContaining("'spike audit verify' reads at most 67108864");

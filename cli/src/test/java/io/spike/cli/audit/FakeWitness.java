@@ -22,11 +22,11 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 
-/** A witness of one log, as C2SP tlog-witness and tlog-cosignature say it, on this machine. It does not look at the log's signature. */
+/** A C2SP tlog-witness for one log, on loopback. It does not verify the log's signature. */
 public final class FakeWitness implements AutoCloseable {
 
   private static final String NAME = "witness.example.org/w1";
-  /** When it signs. */
+  /** The timestamp of every cosignature. */
   public static final long TIME = 1_800_000_000;
   private static final int RAW = 32;
 
@@ -35,12 +35,11 @@ public final class FakeWitness implements AutoCloseable {
   private long size;
   private byte[] root = {};
 
-  /** Has seen no head yet. */
   public FakeWitness() throws IOException, GeneralSecurityException {
     this(HttpServer.create());
   }
 
-  /** The same over TLS, as {@code localhost}. */
+  /** Serves TLS, as {@code localhost}. */
   public FakeWitness(SSLContext tls) throws IOException, GeneralSecurityException {
     this(https(tls));
   }
@@ -59,7 +58,7 @@ public final class FakeWitness implements AutoCloseable {
     server.start();
   }
 
-  /** What {@code --witness} takes. */
+  /** The value for {@code --witness}. */
   public String url() {
     return (server instanceof HttpsServer ? "https://localhost:" : "http://127.0.0.1:") + server.getAddress().getPort()
         + "/log";
@@ -76,7 +75,7 @@ public final class FakeWitness implements AutoCloseable {
     return Arrays.copyOf(Crypto.sha256(named), 4);
   }
 
-  /** What {@code --witness-key} takes. */
+  /** The value for {@code --witness-key}. */
   public String key() {
     return NAME + "+" + HexFormat.of().formatHex(hash()) + "+" + Base64.getEncoder().encodeToString(typed());
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Spans as a server makes them, and such of which something is gone, judged by our verifier and by examples/verify.py. */
+/** Checks complete and incomplete spans with the Java verifier and examples/verify.py. */
 class SpanVerifierTest {
 
   @TempDir

@@ -47,7 +47,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A log of a cluster of one, its public key and genuine bundles, made as a server makes them. */
+/** The audit log of a single-node store, with the proofs that a server would return for it. */
 public final class TestAuditLog implements AutoCloseable {
 
   /** A certificate that presents other identities' tokens. */
@@ -71,7 +71,10 @@ public final class TestAuditLog implements AutoCloseable {
     this.store = store;
   }
 
-  /** Initialized, shards, tenant, two secrets, a denial, a checkpoint, one more secret, a checkpoint over all of it. */
+  /**
+   * Logs initialization, shard distribution, a tenant, two secrets, a denial, a checkpoint, a third secret and a
+   * checkpoint.
+   */
   public static TestAuditLog create(Path directory) throws IOException {
     TestAuditLog log = new TestAuditLog(EventStore.open(directory));
     try (SecretBytes key = Crypto.randomKey()) {
@@ -96,8 +99,8 @@ public final class TestAuditLog implements AutoCloseable {
   }
 
   /**
-   * A second log under the same key: without the last secret and the head over it, with two others and a head over each. The
-   * first of these covers as many entries as the last head of this log.
+   * Forks the log under the same key, replacing the last secret and checkpoint with two other secrets and a checkpoint
+   * after each. The first of these checkpoints has the same size as this log's last one.
    */
   public TestAuditLog fork(Path directory) throws IOException {
     TestAuditLog fork = new TestAuditLog(EventStore.open(directory));
@@ -146,28 +149,28 @@ public final class TestAuditLog implements AutoCloseable {
     return Prover.key(Optional.ofNullable(store.state().cluster())).orElseThrow();
   }
 
-  /** Sequences that the newest checkpoint covers. */
+  /** The number of entries that the newest checkpoint covers. */
   public long size() {
     return store.log().head().size();
   }
 
-  /** All heads that were signed, the oldest first. */
+  /** All signed checkpoints, oldest first. */
   public List<String> checkpoints() {
     return checkpoints;
   }
 
-  /** The newest head and its proof from {@code size} on, in JSON. */
+  /** The newest checkpoint and its consistency proof from {@code size}, as JSON. */
   public String consistency(long size) {
     return new String(AuditCodecs.CONSISTENCY_PROOF.encode(new Prover(store).consistency(size, 0).orElseThrow()),
         UTF_8);
   }
 
-  /** Puts two answers of a node on record, and signs a head over them; their entry's sequence. */
+  /** Logs two access records and a checkpoint; returns the sequence of the records' entry. */
   public long recordAccesses() throws IOException {
     return recordAccesses(1);
   }
 
-  /** The same of answers that the node numbered from {@code first} on. */
+  /** Like {@link #recordAccesses()}, with records numbered from {@code first}. */
   public long recordAccesses(long first) throws IOException {
     List<byte[]> records = List.of(record("db/creds"), record("db/other"));
     propose(store.accesses().propose(0, SUPERUSER, "nexus-1", START, first, records));
@@ -188,7 +191,7 @@ public final class TestAuditLog implements AutoCloseable {
     }
   }
 
-  /** Has retention remove the answers of this entry of the system tenant. */
+  /** Removes the access records of a system tenant's entry through retention. */
   public void expire(long sequence) throws IOException {
     upgrade();
     append(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
@@ -199,14 +202,14 @@ public final class TestAuditLog implements AutoCloseable {
     sign();
   }
 
-  /** Erases the tenant that is there. */
+  /** Erases the tenant. */
   public void erase() throws IOException {
     upgrade();
     append(0, Mutation.of("pepsi", new TenantEvent.TenantErased(store.tenant("pepsi").orElseThrow())));
     sign();
   }
 
-  /** Adds operator acts on the tenant that is there, and requests for its secrets. */
+  /** Logs operator actions on the tenant, and requests for its secrets. */
   public void addTenantActivity() throws IOException {
     upgrade();
     int pepsi = store.tenant("pepsi").orElseThrow();
@@ -232,7 +235,7 @@ public final class TestAuditLog implements AutoCloseable {
     sign();
   }
 
-  /** What a node's index finds for each query, in the entries that the newest head covers. */
+  /** Runs each query against a node's index of the entries under the newest checkpoint. */
   public List<List<Found>> search(List<AuditQuery> queries, Path directory) throws IOException {
     try (AuditIndex index = store.auditIndex(directory)) {
       index.take(store.log().withParts(1, size()));
@@ -255,7 +258,7 @@ public final class TestAuditLog implements AutoCloseable {
     return time == null ? 0 : Instant.EPOCH.until(time, ChronoUnit.NANOS);
   }
 
-  /** Two versions of a policy of the tenant that is there, and its end. */
+  /** Logs two versions of a tenant policy, and its deletion. */
   public void addPolicyHistory() throws IOException {
     int pepsi = store.tenant("pepsi").orElseThrow();
     for (String path : List.of("^tenants/pepsi/old/", "^tenants/pepsi/new/")) {
@@ -267,7 +270,7 @@ public final class TestAuditLog implements AutoCloseable {
     sign();
   }
 
-  /** All pages of the history of the tenant that is there, over so many entries of the log each. */
+  /** The tenant's history, in pages that each cover up to {@code max} log entries. */
   public List<AuditHistory> history(int max) {
     List<AuditHistory> pages = new ArrayList<>();
     for (long next = 1; next <= size(); next = pages.getLast().last() + 1) {
@@ -277,18 +280,16 @@ public final class TestAuditLog implements AutoCloseable {
     return pages;
   }
 
-  /** What proves a span, in JSON. */
+  /** The proof of a span, as JSON. */
   public String span(long first, long last) {
     Prover prover = new Prover(store);
     return new String(AuditCodecs.SPAN.encode(prover.span(first, last, prover.support(first, last))), UTF_8);
   }
 
-  /** The bundle of an entry. */
   public AuditBundle bundle(long sequence) {
     return new Prover(store).prove(sequence);
   }
 
-  /** The bundle of an entry in JSON. */
   public String json(long sequence) {
     return new String(AuditCodecs.BUNDLE.encode(bundle(sequence)), UTF_8);
   }

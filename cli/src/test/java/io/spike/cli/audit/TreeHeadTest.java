@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Signed heads as a verifier reads them, against the trees and proofs that a server makes. */
+/** Verifies checkpoints against the server's Merkle trees and consistency proofs. */
 class TreeHeadTest {
 
   private static final Path SAMPLES = Path.of("../examples/proofs");
@@ -91,7 +91,7 @@ class TreeHeadTest {
     assertThatThrownBy(() -> older.checkExtends(newer, List.of())).isInstanceOf(UnprovenException.class);
   }
 
-  /** C2SP signed-note: who verifies ignores signatures by keys that it does not know. */
+  /** C2SP signed-note requires verifiers to ignore signatures from unknown keys. */
   @Test
   void unknownSignaturesAreIgnoredAndLogSignatureRequired() throws Exception {
     VerifierKey key = VerifierKey.parse(Files.readString(SAMPLES.resolve("log.key")));

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every form that a command prints, and those that people write, mean a moment; what a form cuts off belongs to it. */
+/** Every time format that a command prints can be parsed. A truncated timestamp means the end of its interval. */
 class MomentTest {
 
   private static final InstantSource NOON = InstantSource.fixed(Instant.parse("2026-12-23T12:00:00Z"));

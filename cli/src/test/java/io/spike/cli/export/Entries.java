@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Entries for tests. */
 final class Entries {
 
   static final Instant TIME = Instant.parse("2026-01-02T03:04:05Z");

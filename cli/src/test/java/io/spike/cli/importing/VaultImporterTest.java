@@ -34,13 +34,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An import from a Vault; one server stands for both sides, which ask with other headers. */
+/** One server plays both the Vault source and the target cluster, and distinguishes them by a request header. */
 class VaultImporterTest {
 
   private static final String TARGET_HEADER = "X-Vault-Request";
   private static final String VERSION = "{'created_time':'2026-01-01T00:00:00Z','deletion_time':'','destroyed':false}";
 
-  /** What is there, and what is here, by what is asked; {@code '} stands for a double quote. */
+  /** Responses of the source and the target, by request path; {@code '} stands for a double quote. */
   private final Map<String, String> source = new HashMap<>();
   private final Map<String, String> target = new HashMap<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -48,7 +48,7 @@ class VaultImporterTest {
   private final List<String> aliases = new CopyOnWriteArrayList<>();
   private final SvidSource identity = DevAuthority.create("spike.ist", Duration.ofHours(1))
       .svidSource(SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser"));
-  /** What a list of secrets here says. */
+  /** The target's secret names, as JSON array elements. */
   private volatile String names = "";
   private HttpsServer server;
 
@@ -94,7 +94,7 @@ class VaultImporterTest {
     identity.close();
   }
 
-  /** An engine of version 2 with secrets of two versions. */
+  /** Adds a KV v2 mount whose secrets have two versions each. */
   private void mount(String mount, String... names) {
     source.put("sys/internal/ui/mounts/" + mount, "{'type':'kv','options':{'version':'2'}}");
     source.put(mount + "/metadata/?list=true", "{'keys':['" + String.join("','", names) + "']}");
@@ -107,7 +107,7 @@ class VaultImporterTest {
     }
   }
 
-  /** Imports to a tenant, and gives the report. */
+  /** Imports into a tenant and returns the report. */
   private String run(String... mounts) throws Exception {
     return run(false, mounts);
   }
@@ -117,7 +117,7 @@ class VaultImporterTest {
     PrintStream discard = new PrintStream(OutputStream.nullOutputStream());
     Console console = new Console(InputStream.nullInputStream(), discard, discard, Map.of(), Path.of(""), false,
         (_, _) -> {
-          throw new AssertionError("it is connected already");
+          throw new AssertionError("no further connection is expected");
         });
     ImportReport report = new ImportReport(dryRun);
     try (HttpClient http = HttpClient.newBuilder().sslContext(Tls.client(identity, _ -> true))
@@ -165,15 +165,15 @@ class VaultImporterTest {
 
   @Test
   void versionsAreNotAddedToUnrelatedSecret() throws Exception {
-    String ours = "'versions':{'1':" + VERSION + "}}";
-    target.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + ours);
+    String versions = "'versions':{'1':" + VERSION + "}}";
+    target.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + versions);
     assertThat(run("secret"))
         .contains("secret db version 2  this cluster has a different secret at this path, with another creation time");
     assertThat(written).noneMatch(each -> each.contains("'version':2"));
 
-    target.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + ours);
+    target.put("secret/metadata/db", "{'created_time':'2026-01-01T00:00:00Z'," + versions);
     run("secret");
-    assertThat(written).as("a repeat").anyMatch(each -> each.contains("'version':2"));
+    assertThat(written).as("a rerun").anyMatch(each -> each.contains("'version':2"));
   }
 
   @Test
@@ -234,7 +234,7 @@ class VaultImporterTest {
 
     written.clear();
     names = "{'path':'tenants/acme/team/x','folder':false,'deleted':false}";
-    assertThat(run("secret")).as("that mount alone, where the other's secrets are already")
+    assertThat(run("secret")).as("importing one mount when the other's secrets already exist")
         .contains("'tenants/acme/*' would also grant access to paths that were not imported from this mount");
     assertThat(written).noneMatch(each -> each.contains("pathPattern':'^"));
   }

@@ -7,7 +7,7 @@ import io.spike.api.wire.RawJson;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What an import makes of metadata, the first time and later. */
+/** Metadata on the first import and on a rerun. */
 class VaultMetadataTest {
 
   private static final VaultMount MOUNT = new VaultMount("secret/", true, Map.of());

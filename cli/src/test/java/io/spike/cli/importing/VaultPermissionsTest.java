@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Vault's policies become: the same rights or fewer, never more. */
+/** Translated Vault policies grant the same permissions or fewer, never more. */
 class VaultPermissionsTest {
 
   private final List<String> skipped = new ArrayList<>();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OutputTargetTest {
 
-  /** Writes part of a file, says so, and waits. */
+  /** Writes part of a file, prints a line and waits. */
   static final class Writer {
 
     private Writer() {}
