@@ -257,7 +257,7 @@ final class VaultImporter {
     Optional<RawJson> data = source.read(VaultApi.encoded(mount.path() + name));
     if (data.isPresent()) {
       Instant fixedTime = Instant.EPOCH.plusSeconds(1);
-      importItem(targetPath, 1, data.get(), fixedTime, fixedTime, 0);
+      importValues(targetPath, 1, data.get(), fixedTime, fixedTime, 0);
     }
   }
 
@@ -344,7 +344,7 @@ final class VaultImporter {
       skipSecret(secret.targetPath,
           "version " + number + " expires in the source at " + deletionTime + "; the imported copy does not expire");
     }
-    importItem(secret.targetPath, number, data.get(), time(version.get("created_time")), secret.created, secret.maxVersions);
+    importValues(secret.targetPath, number, data.get(), time(version.get("created_time")), secret.created, secret.maxVersions);
   }
 
   /** Imports the newest version as destroyed, so that readers do not get an older version as the latest. */
@@ -363,7 +363,7 @@ final class VaultImporter {
     return GoTime.parse(Objects.requireNonNull(value).text());
   }
 
-  private void importItem(String targetPath, long number, RawJson data, Instant written, Instant created, long maxVersions) {
+  private void importValues(String targetPath, long number, RawJson data, Instant written, Instant created, long maxVersions) {
     try (data;
         ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null, written, created, maxVersions,
             data.bytes(), false, dryRun)) {
@@ -463,7 +463,7 @@ final class VaultImporter {
           role.policies().stream().flatMap(name -> rules.getOrDefault(name, List.of()).stream()).toList(), denials);
       Set<String> skipReasons = new TreeSet<>();
       for (VaultMount mount : mounts) {
-        permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add).forEach(grant -> importItem(importer, role, mount, grant, skipReasons));
+        permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add).forEach(grant -> importGrant(importer, role, mount, grant, skipReasons));
       }
       skipReasons.forEach(reason -> report.skipPolicy("of role " + role.name(), reason));
     }
@@ -484,7 +484,7 @@ final class VaultImporter {
     return rules.stream().map(VaultRule::conditional).toList();
   }
 
-  private void importItem(PolicyImporter importer, VaultRoles.Role role, VaultMount mount, VaultPermissions.Grant grant,
+  private void importGrant(PolicyImporter importer, VaultRoles.Role role, VaultMount mount, VaultPermissions.Grant grant,
       Set<String> skipReasons) {
     String targetPath = withTenantPrefix(mount.targetPath(grant.path()));
     String end = grant.isPrefix() ? "*" : "";
@@ -499,11 +499,11 @@ final class VaultImporter {
   }
 
   /** Whether a new permission would cover an existing secret that is not part of this import. */
-  private boolean coversPreexistingSecrets(String targetPath, boolean below) {
+  private boolean coversPreexistingSecrets(String targetPath, boolean isPrefix) {
     int root = withTenantPrefix("").length();
     for (ListNamesRequest request = ListNamesRequest.below(targetPath, true);;) {
       ListNamesAnswer page = target.names(request);
-      if (page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> below || path.equals(targetPath))
+      if (page.names().stream().map(ListNamesAnswer.Name::path).filter(path -> isPrefix || path.equals(targetPath))
           .anyMatch(path -> !claims.containsKey(path.substring(root)))) {
         return true;
       }
