@@ -14,11 +14,9 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench all}: runs every scenario on fresh clusters and checks the goals. */
+/** {@code spike bench all}: runs every scenario on fresh clusters. */
 final class AllCommand extends BenchVerb {
 
   /** Nearly warm by then; later steps continue the warm-up. */
@@ -38,11 +36,10 @@ final class AllCommand extends BenchVerb {
   @Override
   public Command command() {
     return Command.named("all", "",
-        "Run every benchmark on fresh clusters and compare the results with the goals."
-            + "\nTakes more than half an hour on two cores.")
+        "Run every benchmark on fresh clusters.\nTakes more than half an hour on two cores.")
         .with(Flag.value("N", "duration of a round in seconds", "--seconds").withDefault(4))
         .with(Flag
-            .value("N", "rounds for steps that have a goal; other steps run one round with a shorter warm-up",
+            .value("N", "rounds for the main steps; other steps run one round with a shorter warm-up",
                 "--rounds")
             .withDefault(3))
         .with(Flag.value("N",
@@ -71,10 +68,9 @@ final class AllCommand extends BenchVerb {
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
     List<Step> wanted = wanted();
-    Set<String> names = wanted.stream().map(Step::name).collect(Collectors.toSet());
     Instant begun = Instant.now();
     // Fail now, not after half an hour.
-    write(List.of(), begun);
+    write(begun);
     Progress progress = new Progress(wanted);
     boolean well = true;
     try {
@@ -87,32 +83,28 @@ final class AllCommand extends BenchVerb {
     } finally {
       well &= hangUp();
     }
-    List<Goal> goals = Goals.of(reports, names);
-    write(goals, begun);
-    out().printf("%ngoals, after %s%n", progress);
-    goals.forEach(goal -> out().println(goal.line()));
+    write(begun);
+    out().printf("%nfinished after %s%n", progress);
     out().flush();
-    if (!well)
-      return Bench.FAILED;
-    return goals.stream().allMatch(Goal::isReached) ? Bench.OK : Bench.MISSED;
+    return well ? Bench.OK : Bench.FAILED;
   }
 
-  private void write(List<Goal> goals, Instant begun) throws BenchException {
+  private void write(Instant begun) throws BenchException {
     if (json != null)
-      ReportJson.write(reports, goals, begun, json);
+      ReportJson.write(reports, begun, json);
   }
 
   /** Saves the results so far, in case a later step does not finish. */
   private void save(Instant begun) {
     try {
-      write(List.of(), begun);
+      write(begun);
     } catch (BenchException e) {
       complain(e);
     }
   }
 
   private List<Step> wanted() throws CommandException {
-    List<Step> all = new Steps(seconds, rounds, warmUp, many, kills).all();
+    List<Step> all = new Steps(seconds, rounds, warmUp, many, kills, out()).all();
     List<String> known = all.stream().map(Step::name).toList();
     for (String name : only) {
       if (!known.contains(name))

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The baseline for writes: plain Ratis, with proposals submitted inside the leader.
  *
  * @param isWanted whether to measure Ratis
- * @param goal the minimum ratio of our throughput to unbatched Ratis; null for none
+ * @param minRatio the minimum ratio of our throughput to unbatched Ratis; null for none
  */
-record BaselineOptions(boolean isWanted, @Nullable Double goal) {
+record BaselineOptions(boolean isWanted, @Nullable Double minRatio) {
 
   /** Baseline writers; compared with the round at the same concurrency. */
   static final int WRITERS = 64;
@@ -21,7 +21,7 @@ record BaselineOptions(boolean isWanted, @Nullable Double goal) {
   static final BaselineOptions NONE = new BaselineOptions(true, null);
 
   private static final String WITHOUT = "--no-baseline";
-  private static final String GOAL = "--at-least";
+  private static final String AT_LEAST = "--at-least";
 
   static Command addTo(Command command) {
     return command
@@ -31,24 +31,24 @@ record BaselineOptions(boolean isWanted, @Nullable Double goal) {
             WITHOUT))
         .with(
             Flag.value("X", "fail if throughput at " + WRITERS + " in flight is below X times that of unbatched Ratis",
-                GOAL));
+                AT_LEAST));
   }
 
   static BaselineOptions of(Parsed given) throws CommandException {
-    return new BaselineOptions(!given.has(WITHOUT), given.has(GOAL) ? given.decimal(GOAL) : null);
+    return new BaselineOptions(!given.has(WITHOUT), given.has(AT_LEAST) ? given.decimal(AT_LEAST) : null);
   }
 
-  boolean hasGoal() {
-    return goal != null;
+  boolean hasMinRatio() {
+    return minRatio != null;
   }
 
-  /** Whether {@code report} has comparable rounds and all of them reach the goal; true if no goal is set. */
+  /** Whether {@code report} has comparable rounds and all of them reach the minimum; true if none is set. */
   boolean isReached(Report report) {
-    if (goal == null)
+    if (minRatio == null)
       return true;
     List<Double> ratios = report.references().stream()
         .filter(reference -> reference.key().equals(Baseline.UNBATCHED.key()))
         .flatMap(reference -> report.ratios(reference).stream()).toList();
-    return !ratios.isEmpty() && ratios.stream().allMatch(ratio -> ratio >= goal);
+    return !ratios.isEmpty() && ratios.stream().allMatch(ratio -> ratio >= minRatio);
   }
 }

@@ -36,7 +36,7 @@ public final class Bench {
   static final int USAGE = 1;
   /** Some operation failed, or nothing could be measured. */
   static final int FAILED = 2;
-  /** Exit status when the results miss the goal. */
+  /** Exit status when a result violates a threshold, such as {@code --at-least}. */
   static final int MISSED = 8;
 
   private static final String HELP = "--help";

@@ -189,7 +189,7 @@ final class BenchCommand extends ReportingVerb {
       throw CommandException.usage("--our-client cannot be used with --bare.");
     if (!(rate >= 0 && rate <= MAX_PER_SECOND))
       throw CommandException.usage("--rate must be between 0 and " + MAX_PER_SECOND + ".");
-    if (baseline.hasGoal() && !(hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)))
+    if (baseline.hasMinRatio() && !(hasBaseline() && concurrency.contains(BaselineOptions.WRITERS)))
       throw CommandException
           .usage("--at-least requires 'write' with --concurrency " + BaselineOptions.WRITERS
               + " and the baseline enabled.");

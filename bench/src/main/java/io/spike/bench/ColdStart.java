@@ -18,10 +18,9 @@ import java.util.TreeMap;
  */
 final class ColdStart {
 
-  /** Key of the empty main in reports. */
-  static final String EMPTY = "empty";
+  private static final String EMPTY = "empty";
   private static final String GET = "get";
-  /** The script's exit status above its own ratio limit, which is for busy machines and differs from ours. */
+  /** The script's exit status above its ratio limit; the timings are still valid. */
   private static final int ABOVE_LIMIT = 1;
 
   private ColdStart() {}
@@ -70,5 +69,13 @@ final class ColdStart {
     return new Report("cold start", cluster, 0, 0,
         List.of(new Series(GET, "spike secret get, cold", Objects.requireNonNull(rounds.get(GET)))),
         List.of(new Series(EMPTY, "an empty main on the same JDK", Objects.requireNonNull(rounds.get(EMPTY)))));
+  }
+
+  /** The median start times and their ratio, each with its range. */
+  static String summary(Report report) {
+    Figure get = Figure.of(report.series().getFirst(), round -> round.millis(50));
+    Figure empty = Figure.of(report.references().getFirst(), round -> round.millis(50));
+    return "spike secret get, cold: " + get.withRange() + " ms; empty main: " + empty.withRange() + " ms; ratio: "
+        + get.over(empty).withRange();
   }
 }

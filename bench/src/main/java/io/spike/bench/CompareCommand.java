@@ -29,18 +29,16 @@ final class CompareCommand extends BenchVerb {
   private static final JsonFactory JSON = new JsonFactory();
   private static final double MILLIS = 1000;
   private static final String WHAT = "what";
-  private static final String GOAL = "goal";
-  private static final String GOALS = "%-50s %36s %36s   %s%n";
   private static final String ROW = " %9s %10s %10s %7s %17s %17s %17s%n";
   private static final int MIN_WIDTH = 10;
 
   /** Fields that must be equal in both files. */
   private static final Set<String> CONDITIONS = Set.of("valueBytes", "asked", "cpus");
 
-  /** One file: its conditions, its measurements and, for a full run, its goals. */
-  private record Run(Map<String, Double> conditions, Map<String, Measured> medians, List<Measured> goals) {}
+  /** One file: its conditions and its measurements. */
+  private record Run(Map<String, Double> conditions, Map<String, Measured> medians) {}
 
-  /** A measured round or a goal, keyed by field name. */
+  /** A measured round, keyed by field name. */
   private record Measured(Map<String, String> words, Map<String, Double> figures) {
 
     String word(String field) {
@@ -94,30 +92,9 @@ final class CompareCommand extends BenchVerb {
       out.append(String.format(Locale.ROOT, name, old.word(WHAT)))
           .append(row(old, Objects.requireNonNull(right.get(key))));
     }
-    goals(first, second, out);
     out().print(out);
     out().flush();
     return Bench.OK;
-  }
-
-  /** Prints goals common to both runs. */
-  private static void goals(Run first, Run second, StringBuilder out) {
-    Map<String, Measured> right = new TreeMap<>();
-    second.goals.forEach(goal -> right.put(goal.word(GOAL), goal));
-    List<Measured> common = first.goals.stream().filter(goal -> right.containsKey(goal.word(GOAL))).toList();
-    if (!common.isEmpty())
-      out.append(String.format(Locale.ROOT, "%n" + GOALS, "goals", "", "after", ""));
-    for (Measured goal : common) {
-      out.append(String.format(Locale.ROOT, GOALS, goal.word(GOAL), verdict(goal),
-          verdict(Objects.requireNonNull(right.get(goal.word(GOAL)))), goal.word("aim")));
-    }
-  }
-
-  private static String verdict(Measured goal) {
-    String span = goal.get("lowest") < goal.get("highest")
-        ? " (" + number(goal.get("lowest"), 2) + " - " + number(goal.get("highest"), 2) + ")"
-        : "";
-    return number(goal.get("value"), 2) + span + " " + goal.word("verdict");
   }
 
   private static String row(Measured old, Measured now) {
@@ -153,7 +130,6 @@ final class CompareCommand extends BenchVerb {
   private static Run read(Path file) throws BenchException {
     Map<String, Double> conditions = new TreeMap<>();
     List<Measured> found = new ArrayList<>();
-    List<Measured> goals = new ArrayList<>();
     try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), Files.readString(file))) {
       in.nextToken();
       for (@Nullable
@@ -161,9 +137,9 @@ final class CompareCommand extends BenchVerb {
         JsonToken token = in.nextToken();
         if (CONDITIONS.contains(name) && token.isNumeric()) {
           conditions.put(name, in.getDoubleValue());
-        } else if (token == JsonToken.START_ARRAY && (name.equals("measured") || name.equals("goals"))) {
+        } else if (token == JsonToken.START_ARRAY && name.equals("measured")) {
           while (in.nextToken() == JsonToken.START_OBJECT) {
-            (name.equals("goals") ? goals : found).add(measured(in));
+            found.add(measured(in));
           }
         } else {
           in.skipChildren();
@@ -174,7 +150,7 @@ final class CompareCommand extends BenchVerb {
     }
     if (found.isEmpty())
       throw new BenchException(file + " contains no results from 'spike bench --json'");
-    return new Run(conditions, medians(found), goals);
+    return new Run(conditions, medians(found));
   }
 
   private static Measured measured(JsonParser in) {

@@ -37,18 +37,18 @@ final class ComparisonTable {
         .orElse(Double.NaN);
   }
 
-  private String section(String title, String number, ToDoubleFunction<Round> measure, boolean withTargets) {
-    boolean compared = withTargets && contenders.contains(VaultContender.NAME);
+  private String section(String title, String number, ToDoubleFunction<Round> measure, boolean withRatio) {
+    boolean compared = withRatio && contenders.contains(VaultContender.NAME);
     StringBuilder text = new StringBuilder(String.format("%-27s", title));
     contenders.forEach(name -> text.append(CELL.formatted(name)));
-    text.append(compared ? CELL.formatted("SPIKE / Vault") + "  Target ratio" : "").append(System.lineSeparator());
+    text.append(compared ? CELL.formatted("SPIKE / Vault") : "").append(System.lineSeparator());
     for (KvWorkload workload : KvWorkload.values()) {
       text.append(" %-26s".formatted(workload.title(concurrency)));
       contenders.forEach(name -> text.append(cell(figure(workload, name, measure), number)));
       if (compared) {
         Optional<Figure> ratio = figure(workload, SpikeContender.NAME, measure)
             .flatMap(ours -> figure(workload, VaultContender.NAME, measure).map(ours::over));
-        text.append(cell(ratio, "%.2f")).append(String.format(Locale.ROOT, "  %.1f", workload.target()));
+        text.append(cell(ratio, "%.2f"));
       }
       text.append(System.lineSeparator());
     }

@@ -6,16 +6,10 @@ import java.util.concurrent.ThreadLocalRandom;
 /** The rows of {@code spike bench vault}, in the order measured. */
 enum KvWorkload {
 
-  PUT(3), GET(1.5), SINGLE_PUT(2), CONNECT(1);
+  PUT, GET, SINGLE_PUT, CONNECT;
 
   /** Enough to keep the CPUs busy with handshakes. */
   private static final int CONNECTING_CLIENTS = 8;
-
-  private final double target;
-
-  KvWorkload(double target) {
-    this.target = target;
-  }
 
   String title(int concurrency) {
     return switch (this) {
@@ -32,11 +26,6 @@ enum KvWorkload {
       case SINGLE_PUT -> 1;
       case CONNECT -> CONNECTING_CLIENTS;
     };
-  }
-
-  /** The goal for SPIKE's rate, as a multiple of Vault's. */
-  double target() {
-    return target;
   }
 
   /** Identifies this workload's series for one contender. */

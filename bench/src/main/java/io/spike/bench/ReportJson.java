@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -42,18 +41,18 @@ final class ReportJson {
   }
 
   /**
-   * Writes the reports and goals of a full run; {@code what} starts with the step name.
+   * Writes the reports of a full run; {@code what} starts with the step name.
    *
    * @param reports by step name
    */
-  static void write(Map<String, Report> reports, List<Goal> goals, Instant begun, Path file) throws BenchException {
+  static void write(Map<String, Report> reports, Instant begun, Path file) throws BenchException {
     write(begun, file, out -> {
       out.writeStringProperty("operation", "all");
       out.writeArrayPropertyStart("measured");
       reports.forEach((step, report) -> write(out, step + " ", report));
       out.writeEndArray();
+      // Always empty; the field is part of the released format.
       out.writeArrayPropertyStart("goals");
-      goals.forEach(goal -> write(out, goal));
       out.writeEndArray();
     });
   }
@@ -76,20 +75,6 @@ final class ReportJson {
         write(out, prefix + series.key(), round);
       }
     }
-  }
-
-  private static void write(JsonGenerator out, Goal goal) {
-    out.writeStartObject();
-    out.writeStringProperty("goal", goal.what());
-    out.writeStringProperty("aim", goal.aim());
-    goal.figure().ifPresent(figure -> {
-      out.writeNumberProperty("value", figure.value());
-      out.writeNumberProperty("lowest", figure.lowest());
-      out.writeNumberProperty("highest", figure.highest());
-    });
-    out.writeNumberProperty("failed", goal.failed());
-    out.writeStringProperty("verdict", goal.verdict());
-    out.writeEndObject();
   }
 
   private static void write(JsonGenerator out, String what, Round round) {

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +17,19 @@ import org.jspecify.annotations.Nullable;
  * The steps of {@code spike bench all}.
  *
  * @param seconds duration of a round
- * @param rounds for steps with a goal; other steps run one round with a shorter warm-up
+ * @param rounds for the main steps; other steps run one round with a shorter warm-up
  * @param warmUp seconds, see {@link BenchCommand}
  * @param many number of secrets in a large store
  * @param kills number of leader kills
+ * @param out receives the results
  */
-record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
+record Steps(int seconds, int rounds, int warmUp, int many, int kills, PrintWriter out) {
 
   /** Long enough for a node to release its start-up memory. */
   private static final Duration REST = Duration.ofSeconds(30);
   private static final int COLD_STARTS = 25;
   private static final int TRANSFERS = 20;
+  private static final double BYTES_PER_MIB = 1 << 20;
 
   /** In execution order. Secrets accumulate, so steps that need few come first. */
   List<Step> all() {
@@ -38,24 +41,24 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
         new Step("rest", "idle for " + REST.toSeconds() + " s", REST.plusSeconds(20), true,
             shared -> rest(cluster(shared))),
         new Step("cold-start", "scripts/cold-start.sh " + COLD_STARTS, Duration.ofSeconds(25), true,
-            shared -> new Outcome(ColdStart.run(Bench.launcher(), cluster(shared), COLD_STARTS), true)),
+            shared -> coldStart(cluster(shared))),
         once("list", 35, 1, "list", "--value-bytes", "256", "--concurrency", "8"),
-        goal("read", 125, 3, "read", "--etcd", "--bare", "--concurrency", "64"),
-        goal("read-connections", 70, 3, "read", "--connection-each", "--etcd", "--bare", "--concurrency", "64"),
-        goal("read-followers", 30, 2, "read", "--also", "followers", "--concurrency", "64"),
+        repeated("read", 125, 3, "read", "--etcd", "--bare", "--concurrency", "64"),
+        repeated("read-connections", 70, 3, "read", "--connection-each", "--etcd", "--bare", "--concurrency", "64"),
+        repeated("read-followers", 30, 2, "read", "--also", "followers", "--concurrency", "64"),
         once("read-all", 5, 8, "read", "--also", "all"),
-        goal("policies-10", 35, 2, "read", "--policies", "10", "--concurrency", "64"),
-        goal("policies-10000", 95, 2, "read", "--policies", "10000", "--concurrency", "64"),
-        goal("connect", 60, 2, "connect", "--bare", "--concurrency", "8"),
+        repeated("policies-10", 35, 2, "read", "--policies", "10", "--concurrency", "64"),
+        repeated("policies-10000", 95, 2, "read", "--policies", "10000", "--concurrency", "64"),
+        repeated("connect", 60, 2, "connect", "--bare", "--concurrency", "8"),
         once("cipher", 20, 1, "cipher", "--concurrency", "8"),
-        goal("write", 90, 8, "write", "--etcd", "--concurrency", "1,64,256"),
+        repeated("write", 90, 8, "write", "--etcd", "--concurrency", "1,64,256"),
         once("write-all", 30, 8, "write", "--also", "all", "--no-baseline"),
         once("mix", 15, 2, "mix", "--etcd", "--concurrency", "64"),
         once("write-4k", 10, 2, "write", "--etcd", "--value-bytes", "4096", "--concurrency", "64", "--no-baseline"),
         once("read-4k", 10, 1, "read", "--value-bytes", "4096", "--concurrency", "64"),
         // Measure again right before read-many, because machine speed drifts. Secrets of earlier steps remain.
-        goal("read-few", 5, 1, "read", "--concurrency", "64"),
-        goal("read-many", 35 + many / 4000, 1, "read", "--concurrency", "64", "--secrets", much),
+        repeated("read-few", 5, 1, "read", "--concurrency", "64"),
+        repeated("read-many", 35 + many / 4000, 1, "read", "--concurrency", "64", "--secrets", much),
         alone("failover", 20 + 8 * kills, "failover", "--times", Integer.toString(kills)),
         alone("transfer", 20 + 8 * TRANSFERS, "failover", "--planned", "--times", Integer.toString(TRANSFERS)),
         alone("tenants", 360, "tenants"),
@@ -68,7 +71,7 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
     return Objects.requireNonNull(shared).cluster();
   }
 
-  private Step goal(String name, int preparation, int turns, String... command) {
+  private Step repeated(String name, int preparation, int turns, String... command) {
     return scenario(name, preparation, turns, rounds, warmUp, command);
   }
 
@@ -92,7 +95,7 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
         shared -> run(arguments, shared));
   }
 
-  private static Step alone(String name, int expected, String... command) {
+  private Step alone(String name, int expected, String... command) {
     List<String> arguments = List.of(command);
     return new Step(name, title(arguments), Duration.ofSeconds(expected), false, _ -> run(arguments, null));
   }
@@ -101,13 +104,12 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
     return "spike bench " + String.join(" ", arguments);
   }
 
-  private static Outcome run(List<String> arguments, @Nullable Shared shared) {
+  private Outcome run(List<String> arguments, @Nullable Shared shared) {
     BenchVerb command = Bench.all().stream().filter(verb -> verb.command().name().equals(arguments.getFirst()))
         .findFirst().orElseThrow();
     if (shared != null && command instanceof BenchCommand on)
       on.on(shared.cluster(), shared.session());
-    int status = Bench.run(List.of(command), arguments, new PrintWriter(System.out, true),
-        new PrintWriter(System.err, true));
+    int status = Bench.run(List.of(command), arguments, out, new PrintWriter(System.err, true));
     return new Outcome(switch (command) {
       case ReportingVerb reporting -> reporting.report();
       case ReplayCommand replay -> report(replay);
@@ -122,11 +124,19 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills) {
   }
 
   /** Measures the memory of the largest process while idle. */
-  private static Outcome rest(Cluster cluster) throws InterruptedException {
+  private Outcome rest(Cluster cluster) throws InterruptedException {
     Usage.Meter meter = new Usage.Meter(cluster.processes(), cluster.directory());
     Thread.sleep(REST);
     Optional<Round> round = meter.read().map(Round.idle(REST)::withUsage);
+    round.flatMap(Round::usage).ifPresent(
+        used -> out.printf(Locale.ROOT, "memory of the largest process: %.0f MiB%n", used.resident() / BYTES_PER_MIB));
     return new Outcome(round.map(idle -> single("rest", cluster.description(), idle)).orElse(null), round.isPresent());
+  }
+
+  private Outcome coldStart(Cluster cluster) throws BenchException, InterruptedException {
+    Report report = ColdStart.run(Bench.launcher(), cluster, COLD_STARTS);
+    out.println(ColdStart.summary(report));
+    return new Outcome(report, true);
   }
 
   private static Report single(String key, String cluster, Round round) {

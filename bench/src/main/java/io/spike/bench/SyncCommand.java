@@ -50,8 +50,8 @@ final class SyncCommand extends BenchVerb {
       Map.of("app", NAME), Map.of(), null, null);
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final int MIN_VALUE_BYTES = 16;
-  private static final double GOAL_MILLIS = 1000;
-  private static final double GOAL_MIB = 256;
+  private static final double MAX_P99_MILLIS = 1000;
+  private static final double MAX_MEMORY_MIB = 256;
 
   /** By base64 value: completes with the time at which the watch of Secrets reported it. */
   private final Map<String, CompletableFuture<Long>> expected = new ConcurrentHashMap<>();
@@ -164,7 +164,7 @@ final class SyncCommand extends BenchVerb {
     print("ratio to a direct update: p50 %.2f, p99 %.2f", millis(synced, 50) / millis(direct, 50),
         millis(synced, 99) / millis(direct, 99));
     print("peak resident memory of the controller: %.0f MiB", peak);
-    return millis(synced, 99) < GOAL_MILLIS && peak < GOAL_MIB ? Bench.OK : Bench.MISSED;
+    return millis(synced, 99) < MAX_P99_MILLIS && peak < MAX_MEMORY_MIB ? Bench.OK : Bench.MISSED;
   }
 
   private List<CompletableFuture<Long>> writeAll(SpikeClient spike) {

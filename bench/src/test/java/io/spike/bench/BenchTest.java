@@ -114,7 +114,7 @@ class BenchTest {
   }
 
   @Test
-  void stepsThatCannotBeMeasuredKeepTheirGoalsAndDoNotEndTheRun(@TempDir Path directory) throws IOException {
+  void failedStepsDoNotEndRun(@TempDir Path directory) throws IOException {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Path json = directory.resolve("run.json");
@@ -122,10 +122,8 @@ class BenchTest {
     assertThat(Bench.run(Bench.all(), List.of("all", "--json", json.toString(), "--only", "rest,cold-start,transfer"),
         new PrintWriter(out), new PrintWriter(err, true))).isEqualTo(2);
     assertThat(err.toString()).contains("spike.launcher");
-    assertThat(out.toString()).contains("step 3 of 3").containsSubsequence("memory of a node at rest, MiB",
-        "no sound figure", "leader asked to stop, longest ms", "no sound figure", "cold against an empty main",
-        "no sound figure");
-    assertThat(Files.readString(json)).contains("\"measured\":[]", "\"verdict\":\"no sound figure\"");
+    assertThat(out.toString()).containsSubsequence("step 1 of 3", "step 2 of 3", "step 3 of 3", "finished after");
+    assertThat(Files.readString(json)).contains("\"measured\":[]", "\"goals\":[]");
   }
 
   @Test
@@ -140,8 +138,8 @@ class BenchTest {
 
   @ParameterizedTest
   @CsvSource({"500, 2.0, true", "500, 2.1, false", "0, 1, false"})
-  void theGoalIsHeldAgainstTheRoundWithAsManyWriters(int baseline, double goal, boolean reached) {
-    BaselineOptions options = new BaselineOptions(true, goal);
+  void atLeastComparesRoundsWithSameConcurrency(int baseline, double minRatio, boolean reached) {
+    BaselineOptions options = new BaselineOptions(true, minRatio);
     List<Series> references = baseline == 0
         ? List.of()
         : List.of(Series.of(Baseline.UNBATCHED.key(), "bare", round(64, baseline)));

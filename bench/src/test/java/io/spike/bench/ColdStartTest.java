@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ColdStartTest {
@@ -14,8 +12,7 @@ class ColdStartTest {
   void eachStartIsHeldAgainstTheEmptyMainBesideIt() throws Exception {
     Report report = ColdStart.report("here", List.of("get 400000", "get 600000", "get 500000", "empty 50000",
         "empty 50000", "empty 100000", "spike secret get, cold: median of 3 500 ms"));
-    assertThat(Goals.of(Map.of("cold-start", report), Set.of("cold-start"))).singleElement()
-        .satisfies(goal -> assertThat(goal.line()).contains(" 10.0", "(5.0", " - 12.0"));
+    assertThat(ColdStart.summary(report)).contains("ratio: 10.0", "(5.0", " - 12.0");
   }
 
   @Test

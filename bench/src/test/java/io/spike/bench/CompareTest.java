@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,15 +37,24 @@ class CompareTest {
   }
 
   @Test
-  void ofTwoWholeRunsTheGoalsStandSideBySideToo() throws Exception {
+  void comparesFullRunsByStep() throws Exception {
     Path before = run("before.json", 900, 1_000, 1_100);
     Path after = run("after.json", 2_000, 2_100, 2_200);
     assertThat(compare(before, after)).isZero();
     assertThat(out.toString().lines().map(line -> line.strip().replaceAll(" +", " "))).contains(
         "write etcd 64 1000 1000 1.00 2.00 2.00 2.00 2.00 1.000 1.000",
-        "write write 64 1000 2100 2.10 2.00 2.00 2.00 2.00 1.000 0.476",
-        "writes, 64 in flight, against etcd 1.00 (0.90 - 1.10) missed 2.10 (2.00 - 2.20) reached at least 2.00");
+        "write write 64 1000 2100 2.10 2.00 2.00 2.00 2.00 1.000 0.476");
     assertThat(compare(before, write("one.json", Series.of("write", "ours", round(64, 50))))).isEqualTo(2);
+  }
+
+  @Test
+  void ignoresGoalsInFilesOfEarlierVersions() throws Exception {
+    Path before = run("before.json", 1_000);
+    Files.writeString(before, Files.readString(before).replace("\"goals\":[]",
+        "\"goals\":[{\"goal\":\"writes\",\"value\":1.0,\"verdict\":\"missed\"}]"));
+    assertThat(before).content().contains("missed");
+    assertThat(compare(before, run("after.json", 2_000))).isZero();
+    assertThat(out.toString()).contains("write write").doesNotContain("missed");
   }
 
   private Path run(String name, int... completed) throws BenchException {
@@ -54,7 +62,7 @@ class CompareTest {
         List.of(new Series("write", "ours", Arrays.stream(completed).mapToObj(count -> round(64, count)).toList())),
         List.of(new Series("etcd", "etcd", Collections.nCopies(3, round(64, 1_000)))));
     Path file = directory.resolve(name);
-    ReportJson.write(Map.of("write", report), Goals.of(Map.of("write", report), Set.of("write")), Instant.EPOCH, file);
+    ReportJson.write(Map.of("write", report), Instant.EPOCH, file);
     return file;
   }
 

@@ -25,9 +25,9 @@ class ComparisonOutputTest {
         List.of(series("vault-put", 10, 10, 10), series("etcd-put", 1, 1, 1)));
     List<String> lines = new ComparisonTable(report, List.of("SPIKE", "Vault", "etcd"), 64).text().lines()
         .map(line -> line.strip().replaceAll(" {2,}", "|")).toList();
-    assertThat(lines).startsWith("Requests per second|SPIKE|Vault|etcd|SPIKE / Vault|Target ratio",
-        "put, 64 clients|250 (200-500)|100 (100-100)|1000 (1000-1000)|2.50 (2.00-5.00)|3.0")
-        .contains("get, new connection each|100|-|-|-|1.0");
+    assertThat(lines).startsWith("Requests per second|SPIKE|Vault|etcd|SPIKE / Vault",
+        "put, 64 clients|250 (200-500)|100 (100-100)|1000 (1000-1000)|2.50 (2.00-5.00)")
+        .contains("get, new connection each|100|-|-|-");
   }
 
   @Test
