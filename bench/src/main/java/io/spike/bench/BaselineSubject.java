@@ -42,7 +42,7 @@ final class BaselineSubject {
     return new Subject(kind.key(), kind.title(), baseline::write, Stream::empty, directory, baseline::open, kind.key());
   }
 
-  private Subject.Open open() throws BenchException {
+  private Subject.Handle open() throws BenchException {
     HeldPorts ports = new HeldPorts();
     boolean done = false;
     try {

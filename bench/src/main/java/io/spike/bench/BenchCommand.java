@@ -236,17 +236,15 @@ final class BenchCommand extends ReportingVerb {
         valueBytes(), secrets, policies);
     List<Series> ours = new ArrayList<>();
     try (Workload workload = Workload.prepare(plan, cluster, session, this::say);
-        EtcdSubject other = etcd ? EtcdSubject.start(cluster.directory(), plan.valueBytes(), connections()) : null;
+        EtcdContender etcdCluster = etcd
+            ? EtcdContender.create(cluster.directory(), plan.valueBytes(), connections())
+            : null;
         BareSubject nothing = bare
             ? BareSubject.start(cluster.directory(), plan.valueBytes(), connections())
             : null) {
       List<Subject> subjects = new ArrayList<>(workload.subjects());
-      if (other != null) {
-        if (scenario.needsSecrets())
-          Workload.preload(secrets, other::count, other::write, this::say);
-        other.settle();
-        subjects.add(other.subject(scenario));
-      }
+      if (etcdCluster != null)
+        subjects.add(etcdCluster.prepare(scenario, secrets, this::say));
       if (nothing != null)
         subjects.add(nothing.subject(scenario));
       for (Series series : measure(subjects, ratis(cluster))) {

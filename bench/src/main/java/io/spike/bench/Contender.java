@@ -3,7 +3,7 @@ package io.spike.bench;
 import java.io.IOException;
 import java.util.stream.Stream;
 
-/** A three-node cluster in {@code spike bench vault}. It is stopped after construction, and keeps its data between starts. */
+/** A three-node key-value store that can be stopped and started, and keeps its data between starts. */
 interface Contender extends AutoCloseable {
 
   /** Operations on numbered keys. Thread-safe. */
@@ -29,7 +29,10 @@ interface Contender extends AutoCloseable {
   }
 
   /** Starts the nodes and waits until they serve. */
-  Client start() throws BenchException, IOException, InterruptedException;
+  void start() throws BenchException, IOException, InterruptedException;
+
+  /** The client for the current start. */
+  Client client();
 
   /** Stops the nodes, so that their background work cannot slow down another contender. */
   void stop() throws BenchException, InterruptedException;

@@ -4,26 +4,120 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.bench.etcd.Etcd;
 import io.spike.bench.etcd.EtcdClient;
+import io.spike.dev.Trees;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Three etcd nodes, which neither encrypt, authorize nor audit. Requests go to the leader over gRPC. */
-final class EtcdContender implements Contender {
+/**
+ * Three etcd nodes, which neither encrypt, authorize nor audit. Puts and linearizable gets go to the leader over gRPC.
+ * Requests are thread-safe.
+ */
+final class EtcdContender implements Contender, Contender.Client {
 
+  private static final String NAME = "etcd";
+  /** Only our client needs JIT warm-up; etcd is native. */
+  private static final String CODE = "grpc";
+
+  private final Path directory;
   private final Etcd etcd;
-  private final byte[] value;
+  /** The value that {@link KvClient} writes. */
+  private final byte[] fixedValue;
+  private volatile EtcdClient leader;
 
-  /** @param directory an empty directory for data and logs; the caller removes it */
-  EtcdContender(Path program, Path directory, int valueBytes) throws IOException, InterruptedException {
-    etcd = Etcd.start(program, directory, 1);
-    etcd.stop();
-    value = "x".repeat(valueBytes).getBytes(UTF_8);
+  private EtcdContender(Path directory, Etcd etcd, EtcdClient leader, int valueBytes) {
+    this.directory = directory;
+    this.etcd = etcd;
+    this.leader = leader;
+    this.fixedValue = "x".repeat(valueBytes).getBytes(UTF_8);
+  }
+
+  /**
+   * Returns a running cluster.
+   *
+   * @param parent of its data directory, on the same disk as our cluster
+   * @param connections per node
+   */
+  static EtcdContender create(Path parent, int valueBytes, int connections)
+      throws BenchException, InterruptedException {
+    Path program = Etcd.program()
+        .orElseThrow(() -> new BenchException("--etcd requires etcd on PATH (Debian package: etcd-server)"));
+    try {
+      Path directory = Files.createTempDirectory(parent, "etcd-");
+      Etcd etcd = Etcd.start(program, directory, connections);
+      try {
+        return new EtcdContender(directory, etcd, etcd.leader(), valueBytes);
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        etcd.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw new BenchException("etcd cannot be measured in " + parent + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The equivalent of a scenario: writes put random values under new keys, and reads get the preloaded keys. */
+  Subject prepare(Scenario scenario, int secrets, Consumer<String> progress)
+      throws BenchException, InterruptedException {
+    AtomicLong written = new AtomicLong();
+    Load.Operation write = () -> leader.put(encode(written.getAndIncrement()), randomValue());
+    if (scenario.needsSecrets())
+      Workload.preload(secrets, written::get, write, progress);
+    long readable = written.get();
+    Load.Operation read = () -> read(ThreadLocalRandom.current().nextLong(readable));
+    return switch (scenario) {
+      case READ -> subject("linearizable gets from its leader", read);
+      case MIX -> subject("nine linearizable gets for each put, leader", Workload.mixed(read, write));
+      default -> subject("puts to its leader, fsync", write);
+    };
+  }
+
+  private Subject subject(String what, Load.Operation operation) {
+    return new Subject(NAME, "etcd, " + what + ", TLS", operation, etcd::processes, directory).withCode(CODE);
+  }
+
+  private byte[] randomValue() {
+    byte[] value = new byte[fixedValue.length];
+    ThreadLocalRandom.current().nextBytes(value);
+    return value;
+  }
+
+  private void read(long key) throws IOException {
+    if (leader.get(encode(key)).length != fixedValue.length)
+      throw new IOException("etcd returned a different value than was written");
+  }
+
+  private static byte[] encode(long key) {
+    return ("bench/" + key).getBytes(UTF_8);
+  }
+
+  @Override
+  public void put(int key) throws IOException {
+    leader.put(encode(key), fixedValue);
+  }
+
+  @Override
+  public void get(int key) throws IOException {
+    read(key);
+  }
+
+  @Override
+  public void getOverNewConnection(int key) {
+    throw new UnsupportedOperationException("gRPC clients keep their connection");
+  }
+
+  @Override
+  public void disconnect() {
+    // The connection belongs to the cluster, which closes it when it stops.
   }
 
   @Override
   public String name() {
-    return "etcd";
+    return NAME;
   }
 
   @Override
@@ -32,32 +126,14 @@ final class EtcdContender implements Contender {
   }
 
   @Override
-  public Client start() throws IOException, InterruptedException {
+  public void start() throws IOException, InterruptedException {
     etcd.launch();
-    EtcdClient leader = etcd.leader();
-    return new Client() {
-      @Override
-      public void put(int key) throws IOException {
-        leader.put(("bench/" + key).getBytes(UTF_8), value);
-      }
+    leader = etcd.leader();
+  }
 
-      @Override
-      public void get(int key) throws IOException {
-        if (leader.get(("bench/" + key).getBytes(UTF_8)).length != value.length) {
-          throw new IOException("etcd returned a different value than was written");
-        }
-      }
-
-      @Override
-      public void getOverNewConnection(int key) {
-        throw new UnsupportedOperationException("gRPC clients keep their connection");
-      }
-
-      @Override
-      public void disconnect() {
-        // The connection belongs to the cluster, which closes it when it stops.
-      }
-    };
+  @Override
+  public Client client() {
+    return this;
   }
 
   @Override
@@ -71,7 +147,12 @@ final class EtcdContender implements Contender {
   }
 
   @Override
-  public void close() {
-    etcd.close();
+  public void close() throws BenchException {
+    try {
+      etcd.close();
+      Trees.delete(directory);
+    } catch (IOException e) {
+      throw new BenchException(e.getMessage() == null ? e.toString() : e.getMessage(), e);
+    }
   }
 }

@@ -34,11 +34,11 @@ enum KvWorkload {
   }
 
   /** Requests for uniformly random keys below {@code keys}. */
-  Load.Operation on(Contender.Client client, int keys) {
+  Load.Operation on(Contender contender, int keys) {
     return switch (this) {
-      case PUT, SINGLE_PUT -> () -> client.put(ThreadLocalRandom.current().nextInt(keys));
-      case GET -> () -> client.get(ThreadLocalRandom.current().nextInt(keys));
-      case CONNECT -> () -> client.getOverNewConnection(ThreadLocalRandom.current().nextInt(keys));
+      case PUT, SINGLE_PUT -> () -> contender.client().put(ThreadLocalRandom.current().nextInt(keys));
+      case GET -> () -> contender.client().get(ThreadLocalRandom.current().nextInt(keys));
+      case CONNECT -> () -> contender.client().getOverNewConnection(ThreadLocalRandom.current().nextInt(keys));
     };
   }
 }

@@ -127,7 +127,7 @@ final class NoisyCommand extends ReportingVerb {
   }
 
   /** Runs the noisy tenant's load until closed, then adds its result to {@code rounds}. */
-  private Subject.Open begin(Load.Operation noisy, List<Round> rounds) {
+  private Subject.Handle begin(Load.Operation noisy, List<Round> rounds) {
     AtomicBoolean ended = new AtomicBoolean();
     CompletableFuture<Round> noise = CompletableFuture.supplyAsync(() -> {
       try {

@@ -37,6 +37,7 @@ final class SpikeContender implements Contender {
     this.client = client;
   }
 
+  /** Returns a stopped cluster. */
   static SpikeContender create(int valueBytes) throws BenchException, IOException, InterruptedException {
     HeldPorts held = new HeldPorts();
     List<Integer> ports = held.next(NODES);
@@ -82,11 +83,15 @@ final class SpikeContender implements Contender {
   }
 
   @Override
-  public Client start() throws BenchException, InterruptedException {
+  public void start() throws BenchException, InterruptedException {
     nodes.askAllNodes("start");
     try (SpikeClient spike = SpikeClient.open(cluster.settings())) {
       ClusterHealth.await(spike);
     }
+  }
+
+  @Override
+  public Client client() {
     return client;
   }
 

@@ -1,52 +1,70 @@
 package io.spike.bench;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A system under test.
+ * A system under test, and the loads to measure on it.
  *
- * @param key its name in JSON
- * @param title its name in the table
+ * @param key its name in progress messages
+ * @param cases measured in this order in each round; at least one
  * @param servers its current server processes; empty if unknown
  * @param directory on the disk that holds their data
- * @param opening set up before each round and closed after it
+ * @param setup opened before each round and closed after it
  * @param code identifies the code paths exercised, so that later subjects on the same processes need less warm-up;
  *     empty if it has its own processes
  */
-record Subject(String key, String title, Load.Operation operation, Supplier<Stream<ProcessHandle>> servers,
-    Path directory, Opening opening, String code) {
+record Subject(String key, List<Case> cases, Supplier<Stream<ProcessHandle>> servers, Path directory, Setup setup,
+    String code) {
+
+  /**
+   * One load, which yields one {@link Series}.
+   *
+   * @param key its name in JSON
+   * @param title its name in the table
+   * @param clients maps the requested concurrency to this load's number of clients
+   */
+  record Case(String key, String title, Load.Operation operation, IntUnaryOperator clients) {}
 
   /** Starts resources that would disturb the measurement of other subjects. */
   @FunctionalInterface
-  interface Opening {
-
+  interface Setup {
     /** Returns a handle that stops them. */
-    Open open() throws BenchException;
+    Handle open() throws BenchException, InterruptedException;
   }
 
   /** Started resources. */
   @FunctionalInterface
-  interface Open extends AutoCloseable {
+  interface Handle extends AutoCloseable {
+    /** Called before each case's warm-up and before its measurement. */
+    default void beforeLoad() {}
 
     @Override
     void close() throws BenchException;
   }
 
-  /** An always-running subject. */
+  /** A subject with one case. */
+  Subject(String key, String title, Load.Operation operation, Supplier<Stream<ProcessHandle>> servers, Path directory,
+      Setup setup, String code) {
+    this(key, List.of(new Case(key, title, operation, IntUnaryOperator.identity())), servers, directory, setup, code);
+  }
+
+  /** An always-running subject with one case. */
   Subject(String key, String title, Load.Operation operation, Supplier<Stream<ProcessHandle>> servers,
       Path directory) {
     this(key, title, operation, servers, directory, () -> () -> {}, "");
   }
 
   /** A copy that shares its code with other subjects. */
-  Subject running(String shared) {
-    return new Subject(key, title, operation, servers, directory, opening, shared);
+  Subject withCode(String shared) {
+    return new Subject(key, cases, servers, directory, setup, shared);
   }
 
   /** Starts the subject's resources; close the result after the round. */
-  Open open() throws BenchException {
-    return opening.open();
+  Handle open() throws BenchException, InterruptedException {
+    return setup.open();
   }
 }

@@ -2,8 +2,9 @@ package io.spike.bench;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -14,48 +15,49 @@ final class Turns {
   private Turns() {}
 
   /**
-   * @param warmUp per round, not measured
-   * @param rounds per subject
+   * @param warmUp per round and subject, divided among its cases; not measured
+   * @param measured per round and case
    * @param perSecond the fixed rate, see {@link Load#atRate}; 0 for a closed loop
-   * @return one series per subject, in order
+   * @return one series per case, in order
    */
   static List<Series> run(List<Subject> subjects, int inFlight, Duration warmUp, Duration measured, int rounds,
-      double perSecond, Consumer<String> say) throws BenchException, InterruptedException {
-    List<List<Round>> all = subjects.stream().map(_ -> (List<Round>) new ArrayList<Round>()).toList();
-    for (int round = 0; round < rounds; round++) {
-      List<Integer> order = new ArrayList<>();
-      for (int i = 0; i < subjects.size(); i++) {
-        order.add(i);
-      }
-      if (round % 2 == 1)
-        Collections.reverse(order);
-      for (int i : order) {
-        Subject subject = subjects.get(i);
-        say.accept(subject.key() + ", " + inFlight + " in flight for " + measured.toSeconds() + " s");
-        all.get(i).add(one(subject, inFlight, warmUp, measured, perSecond));
+      double perSecond, Consumer<String> progress) throws BenchException, InterruptedException {
+    Map<Subject.Case, List<Round>> results = new LinkedHashMap<>();
+    for (int round = 1; round <= rounds; round++) {
+      for (Subject subject : round % 2 == 1 ? subjects : subjects.reversed()) {
+        progress.accept(subject.key() + ": round " + round + " of " + rounds + ", concurrency " + inFlight);
+        measure(subject, inFlight, warmUp, measured, perSecond)
+            .forEach((each, result) -> results.computeIfAbsent(each, _ -> new ArrayList<>()).add(result));
       }
     }
-    List<Series> series = new ArrayList<>();
-    for (int i = 0; i < subjects.size(); i++) {
-      series.add(new Series(subjects.get(i).key(), subjects.get(i).title(), all.get(i)));
-    }
-    return series;
+    return results.entrySet().stream()
+        .map(entry -> new Series(entry.getKey().key(), entry.getKey().title(), entry.getValue())).toList();
   }
 
-  private static Round one(Subject subject, int inFlight, Duration warmUp, Duration measured, double perSecond)
-      throws BenchException, InterruptedException {
-    try (Subject.Open _ = subject.open()) {
-      Round before = load(subject, inFlight, warmUp, perSecond);
-      Usage.Meter meter = new Usage.Meter(subject.servers().get(), subject.directory());
-      Round round = load(subject, inFlight, measured, perSecond);
-      return meter.read().map(round::withUsage).orElse(round).withErrorsOf(before);
+  /** Warms up all cases of a subject, then measures each. */
+  private static Map<Subject.Case, Round> measure(Subject subject, int inFlight, Duration warmUp, Duration measured,
+      double perSecond) throws BenchException, InterruptedException {
+    Map<Subject.Case, Round> warmUps = new LinkedHashMap<>();
+    Map<Subject.Case, Round> results = new LinkedHashMap<>();
+    try (Subject.Handle handle = subject.open()) {
+      for (Subject.Case each : subject.cases()) {
+        warmUps.put(each, load(handle, each, inFlight, warmUp.dividedBy(subject.cases().size()), perSecond));
+      }
+      for (Map.Entry<Subject.Case, Round> warmed : warmUps.entrySet()) {
+        Usage.Meter meter = new Usage.Meter(subject.servers().get(), subject.directory());
+        Round round = load(handle, warmed.getKey(), inFlight, measured, perSecond);
+        results.put(warmed.getKey(), meter.read().map(round::withUsage).orElse(round).withErrorsOf(warmed.getValue()));
+      }
     }
+    return results;
   }
 
-  private static Round load(Subject subject, int inFlight, Duration time, double perSecond)
+  private static Round load(Subject.Handle handle, Subject.Case load, int inFlight, Duration time, double perSecond)
       throws InterruptedException {
+    handle.beforeLoad();
+    int clients = load.clients().applyAsInt(inFlight);
     return perSecond > 0
-        ? Load.atRate(inFlight, perSecond, Duration.ZERO, time, subject.operation())
-        : Load.closed(inFlight, Duration.ZERO, time, subject.operation());
+        ? Load.atRate(clients, perSecond, Duration.ZERO, time, load.operation())
+        : Load.closed(clients, Duration.ZERO, time, load.operation());
   }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code spike bench vault}: compares SPIKE with Vault, and optionally etcd, shortly after a restart. */
 final class VaultCommand extends ReportingVerb {
 
-  static final int CONCURRENCY = 64;
+  private static final int CONCURRENCY = 64;
 
   private int concurrency;
   private int seconds;
@@ -29,7 +29,7 @@ final class VaultCommand extends ReportingVerb {
   private int valueBytes;
   private int plotSeconds;
   private @Nullable Path vault;
-  private @Nullable Path etcd;
+  private boolean etcd;
   private @Nullable Path plot;
 
   @Override
@@ -67,9 +67,10 @@ final class VaultCommand extends ReportingVerb {
     readJsonFlag(given);
     Path named = given.file("--against");
     vault = named == null ? Programs.onPath("vault").orElse(null) : program(named);
-    etcd = given.has("--etcd")
-        ? Etcd.program().orElseThrow(() -> CommandException.usage("--etcd requires etcd on PATH."))
-        : null;
+    etcd = given.has("--etcd");
+    if (etcd && Etcd.program().isEmpty()) {
+      throw CommandException.usage("--etcd requires etcd on PATH.");
+    }
   }
 
   /** Like a shell, looks up a name without a directory on PATH. */
@@ -101,8 +102,11 @@ final class VaultCommand extends ReportingVerb {
       say("creating the clusters");
       try (SpikeContender spike = SpikeContender.create(valueBytes);
           Contender other = vault == null ? null : new VaultContender(vault, spike.scratch("vault"), valueBytes);
-          Contender floor = etcd == null ? null : new EtcdContender(etcd, spike.scratch("etcd"), valueBytes)) {
-        return compare(Stream.of(spike, other, floor).filter(Objects::nonNull).toList());
+          Contender etcdCluster = etcd ? EtcdContender.create(spike.scratch("etcd"), valueBytes, 1) : null) {
+        if (etcdCluster != null) {
+          etcdCluster.stop();
+        }
+        return compare(Stream.of(spike, other, etcdCluster).filter(Objects::nonNull).toList());
       }
     } catch (IOException e) {
       throw new BenchException("the benchmark failed: " + e, e);

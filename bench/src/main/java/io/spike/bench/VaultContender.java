@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Three Vault or OpenBao nodes configured like a SPIKE cluster: Raft storage, TLS with a P-256 certificate, and an audit log.
@@ -45,6 +47,7 @@ final class VaultContender implements Contender {
   private final Thread atExit = new Thread(() -> processes.forEach(Process::destroyForcibly), "stop-vault");
   private String unsealKey = "";
   private String token = "none";
+  private volatile @Nullable KvClient activeClient;
 
   /** @param directory an empty directory for data and logs; the caller removes it */
   VaultContender(Path program, Path directory, int valueBytes) throws IOException {
@@ -85,7 +88,7 @@ final class VaultContender implements Contender {
   }
 
   @Override
-  public Client start() throws BenchException, IOException, InterruptedException {
+  public void start() throws BenchException, IOException, InterruptedException {
     for (int node = 0; node < NODES; node++) {
       launch(node);
     }
@@ -96,7 +99,12 @@ final class VaultContender implements Contender {
         unseal(node);
       }
     }
-    return client(retried(this::active));
+    activeClient = client(retried(this::active));
+  }
+
+  @Override
+  public Client client() {
+    return Objects.requireNonNull(activeClient);
   }
 
   private void launch(int node) throws IOException {

@@ -59,11 +59,11 @@ final class WarmUp {
     return Objects.requireNonNull(all);
   }
 
-  /** Opens a subject and warms it up. */
+  /** Opens a subject and warms it up with its first case. */
   static Round run(Subject subject, int callers, Duration stretch, int max, Consumer<String> say)
       throws BenchException, InterruptedException {
-    try (Subject.Open _ = subject.open()) {
-      return run(callers, stretch, max, subject.operation(), subject.servers(), say);
+    try (Subject.Handle _ = subject.open()) {
+      return run(callers, stretch, max, subject.cases().getFirst().operation(), subject.servers(), say);
     }
   }
 

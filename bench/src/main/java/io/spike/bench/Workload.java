@@ -149,7 +149,7 @@ final class Workload implements AutoCloseable {
         new Subject(key, title, operation, cluster::processes, cluster.directory(), this::reconnect, code));
   }
 
-  private Subject.Open reconnect() throws BenchException {
+  private Subject.Handle reconnect() throws BenchException {
     for (SharedConnections each : connections) {
       each.renew();
     }

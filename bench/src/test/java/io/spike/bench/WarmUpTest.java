@@ -80,10 +80,10 @@ class WarmUpTest {
   @Test
   void codeThatAnotherSubjectOfTheSameProcessesRanIsWarm() {
     Session session = new Session(12);
-    Subject gets = subject().running("read");
+    Subject gets = subject().withCode("read");
     assertThat(session.stretches(gets)).isEqualTo(12);
     assertThat(session.stretches(gets)).isEqualTo(1);
-    assertThat(session.stretches(subject().running("write"))).isEqualTo(12);
+    assertThat(session.stretches(subject().withCode("write"))).isEqualTo(12);
     assertThat(session.stretches(subject())).isEqualTo(12);
     assertThat(session.stretches(subject())).as("its processes are new each time").isEqualTo(12);
   }
