@@ -15,9 +15,9 @@ import io.spike.testkit.process.KubeApiServer;
 @AnalyzeClasses(packages = "io.spike.bench", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-  /** Ratis alone is measured beside the cluster. */
+  /** The excluded packages measure components and baselines without a cluster. */
   @ArchTest
-  static final ArchRule MEASURES_FROM_OUTSIDE = classes().that()
+  static final ArchRule CLUSTER_BENCHMARKS_USE_NO_SERVER_CODE = classes().that()
       .resideOutsideOfPackages("..alone..", "..replay..", "..policy..", "..audit..", "..micro..", "..bare..",
           "..etcd..", "..http..")
       .should().onlyDependOnClassesThat(resideInAnyPackage(

@@ -31,7 +31,7 @@ class BenchTest {
       "--rounds=0, --rounds", "--rate=-1, --rate",
       "--warm-up=-1, --warm-up", "--secrets=0, --secrets", "--policies=-1, --policies", "--policies=3, --policies",
       "--to=nobody, --to", "--also=nobody, --also", "--bogus, --bogus", "--seconds=x, --seconds"})
-  void aMistakeInTheCommandLineIsNamedAndEndsWithOne(String argument, String offender) {
+  void invalidFlagExitsWithUsageError(String argument, String offender) {
     StringWriter err = new StringWriter();
     assertThat(run(err, "write", argument)).isEqualTo(1);
     assertThat(err.toString()).contains(offender).hasLineCount(1);
@@ -40,7 +40,7 @@ class BenchTest {
   @ParameterizedTest
   @ValueSource(strings = {"--rounds=0", "--secrets=0", "--warm-up=-1", "--concurrency=0", "--against=/no/such/vault",
       "--plot=/no/such/plot.svg", "--plot=."})
-  void theVaultComparisonRefusesBadFlagsBeforeItStartsAnything(String argument) {
+  void vaultRejectsInvalidFlagsBeforeStarting(String argument) {
     StringWriter err = new StringWriter();
     assertThat(run(err, "vault", argument)).isEqualTo(1);
     assertThat(err.toString()).contains(argument.substring(0, argument.indexOf('='))).hasLineCount(1);
@@ -48,7 +48,7 @@ class BenchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"vault", "write", "noisy", "all", "micro"})
-  void aResultFileThatCannotBeWrittenIsRefusedBeforeTheMeasurement(String command) {
+  void unwritableResultFileIsRejectedBeforeMeasuring(String command) {
     StringWriter err = new StringWriter();
     assertThat(run(err, command, "--json", "/no/such/results.json")).isEqualTo(1);
     assertThat(err.toString()).contains("--json /no/such/results.json cannot be written").hasLineCount(1);
@@ -56,7 +56,7 @@ class BenchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "false"})
-  void aProgramThatIsNotVaultIsRefusedBeforeAClusterStarts(String program) {
+  void vaultRejectsOtherProgramsBeforeStarting(String program) {
     StringWriter err = new StringWriter();
     assertThat(run(err, "vault", "--against", program)).isEqualTo(2);
     assertThat(err.toString()).contains("does not report Vault or OpenBao").hasLineCount(1);
@@ -65,21 +65,21 @@ class BenchTest {
   @ParameterizedTest
   @ValueSource(strings = {"list --our-client", "cipher --our-client", "connect --our-client",
       "read --our-client --bare"})
-  void ourClientIsRefusedWhereItWouldNotBeWhatIsMeasured(String command) {
+  void ourClientFlagIsRejectedWhereUnsupported(String command) {
     StringWriter err = new StringWriter();
     assertThat(run(err, command.split(" "))).isEqualTo(1);
     assertThat(err.toString()).contains("--our-client ").hasLineCount(1);
   }
 
   @Test
-  void aBenchmarkThatIsNotThereIsAMistakeInTheCommandLine() {
+  void unknownMicrobenchmarkIsUsageError() {
     StringWriter err = new StringWriter();
     assertThat(run(err, "micro", "Nonesuch")).isEqualTo(1);
     assertThat(err.toString()).isEqualTo("Error: no benchmark name matches 'Nonesuch'.\n");
   }
 
   @Test
-  void aClusterThatDoesNotAnswerIsNamedInOneSentence() {
+  void unreachableClusterGivesOneLineError() {
     StringWriter err = new StringWriter();
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     try (SvidSource identity = authority.svidSource(SpiffeId.parse("spiffe://spike.ist/bench"))) {
@@ -106,7 +106,7 @@ class BenchTest {
   }
 
   @Test
-  void aStepThatThereIsNotIsNamed() {
+  void unknownStepIsRejected() {
     StringWriter err = new StringWriter();
     assertThat(run(err, "all", "--json", "nowhere", "--only", "write,wirte")).isEqualTo(1);
     assertThat(err.toString()).contains("--only wirte").hasLineCount(1);
@@ -118,7 +118,7 @@ class BenchTest {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Path json = directory.resolve("run.json");
-    // Nothing says where the launcher is, so no cluster starts.
+    // The launcher property is not set, so no cluster starts.
     assertThat(Bench.run(Bench.all(), List.of("all", "--json", json.toString(), "--only", "rest,cold-start,transfer"),
         new PrintWriter(out), new PrintWriter(err, true))).isEqualTo(2);
     assertThat(err.toString()).contains("spike.launcher");
@@ -127,7 +127,7 @@ class BenchTest {
   }
 
   @Test
-  void helpNamesEveryOption() {
+  void helpListsFlags() {
     StringWriter out = new StringWriter();
     assertThat(Bench.run(Bench.all(), List.of("write", "--help"), new PrintWriter(out),
         new PrintWriter(new StringWriter()))).isZero();

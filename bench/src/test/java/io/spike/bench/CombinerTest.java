@@ -21,7 +21,7 @@ class CombinerTest {
   private static final int UNDER_WAY = 2;
 
   @Test
-  void whatWaitsIsWrittenAtOnceAndEveryWriterGetsTheAnswer() throws Exception {
+  void queuedWritesShareOneBatchAndResult() throws Exception {
     Queue<Integer> writes = new ConcurrentLinkedQueue<>();
     Semaphore gate = new Semaphore(0);
     try (Combiner combiner = new Combiner(joined -> {
@@ -48,7 +48,7 @@ class CombinerTest {
   }
 
   @Test
-  void aWriteThatFailsFailsItsWritersAlone() {
+  void failedBatchFailsOnlyItsWriters() {
     AtomicInteger writes = new AtomicInteger();
     try (Combiner combiner = new Combiner(_ -> {
       if (writes.getAndIncrement() < UNDER_WAY)

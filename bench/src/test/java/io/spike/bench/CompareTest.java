@@ -25,7 +25,7 @@ class CompareTest {
   private final StringWriter err = new StringWriter();
 
   @Test
-  void mediansOfLikeWithLikeStandSideBySide() throws Exception {
+  void comparesMediansOfMatchingSeries() throws Exception {
     Path before = write("before.json", Series.of("write", "ours", round(1, 50)), new Series("write", "ours",
         List.of(round(64, 900), round(64, 1_000), round(64, 1_100))));
     Path after = write("after.json", new Series("write", "ours", List.of(round(64, 1_600), round(64, 1_500),
@@ -67,7 +67,7 @@ class CompareTest {
   }
 
   @Test
-  void filesWithNothingInCommonAreRefusedAndSoIsWhatIsNoReport() throws Exception {
+  void rejectsIncomparableAndInvalidFiles() throws Exception {
     Path before = write("before.json", Series.of("write", "ours", round(1, 50)));
     Path other = write("other.json", Series.of("read", "ours", round(1, 50)));
     assertThat(compare(before, other)).isEqualTo(2);

@@ -20,7 +20,7 @@ class ComparisonOutputTest {
   }
 
   @Test
-  void theTableHasMediansRangesAndTheRatioToVault() {
+  void tableShowsMediansRangesAndRatioToVault() {
     Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2, 4, 5), series("spike-connect", 10)),
         List.of(series("vault-put", 10, 10, 10), series("etcd-put", 1, 1, 1)));
     List<String> lines = new ComparisonTable(report, List.of("SPIKE", "Vault", "etcd"), 64).text().lines()
@@ -31,14 +31,14 @@ class ComparisonOutputTest {
   }
 
   @Test
-  void withoutVaultThereIsNoRatio() {
+  void tableOmitsRatioWithoutVault() {
     Report report = new Report("", "", 256, 0, List.of(series("spike-put", 2)), List.of());
     assertThat(new ComparisonTable(report, List.of("SPIKE"), 8).text()).contains("put, 8 clients")
         .doesNotContain("Vault", "Target", "NaN");
   }
 
   @Test
-  void thePlotHasOneLinePerContenderOnACommonScale() throws Exception {
+  void plotDrawsAllClustersOnOneScale() throws Exception {
     String svg = ThroughputPlot.draw("Title", Duration.ofSeconds(5), List
         .of(new ThroughputPlot.Line("SPIKE", List.of(0.0, 1000.0)),
             new ThroughputPlot.Line("Vault", List.of(500.0, 500.0))));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class CompilersTest {
 
   @Test
-  void thoseOfThisProcessHaveTakenTimeButLessThanAllOfIt() {
+  void compilerTimeIsFractionOfProcessCpuTime() {
     assumeThat(Files.exists(Path.of("/proc/self/task"))).isTrue();
     ProcessHandle self = ProcessHandle.current();
     Compilers nobody = Compilers.of(Stream.empty());
@@ -23,7 +23,7 @@ class CompilersTest {
   }
 
   @Test
-  void oneThatHasEndedTakesNothingFromTheOthers() {
+  void exitedCompilerThreadDoesNotReduceTotal() {
     Compilers before = new Compilers(Map.of("1", 500L, "2", 10L));
     assertThat(new Compilers(Map.of("2", 40L, "3", 5L)).since(before)).isEqualTo(Duration.ofMillis(350));
   }

@@ -14,7 +14,7 @@ class DiskProbeTest {
   private Path directory = Path.of("");
 
   @Test
-  void measuresAndLeavesNothingBehind() throws Exception {
+  void measuresAndRemovesItsFile() throws Exception {
     Round round = DiskProbe.run(directory, Duration.ofMillis(200));
     assertThat(round.completed()).isPositive();
     assertThat(round.errors()).isEmpty();
@@ -22,7 +22,7 @@ class DiskProbeTest {
   }
 
   @Test
-  void namesADirectoryThatIsNotThere() {
+  void errorNamesMissingDirectory() {
     Path missing = directory.resolve("missing");
     assertThatThrownBy(() -> DiskProbe.run(missing, Duration.ofMillis(1))).isInstanceOf(BenchException.class)
         .hasMessageContaining(missing.toString());

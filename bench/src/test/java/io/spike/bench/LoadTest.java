@@ -15,7 +15,7 @@ class LoadTest {
   private static final Duration SHORT = Duration.ofMillis(200);
 
   @Test
-  void everyCallerHasOneOperationUnderWayAtAnyTime() throws InterruptedException {
+  void eachClientHasOneOperationInFlight() throws InterruptedException {
     AtomicInteger now = new AtomicInteger();
     AtomicInteger most = new AtomicInteger();
     Load.closed(5, Duration.ZERO, SHORT, () -> {
@@ -27,7 +27,7 @@ class LoadTest {
   }
 
   @Test
-  void theRateIsWhatWasCompletedOverTheTimeItTook() throws InterruptedException {
+  void rateIsCompletedOperationsOverElapsedTime() throws InterruptedException {
     Round round = Load.closed(4, Duration.ZERO, SHORT, () -> LockSupport.parkNanos(5_000_000));
     assertThat(round.elapsed()).isGreaterThanOrEqualTo(SHORT);
     assertThat(round.rate()).isCloseTo(round.completed() * 1e9 / round.elapsed().toNanos(), within(1e-6));
@@ -36,7 +36,7 @@ class LoadTest {
   }
 
   @Test
-  void anOperationThatOutlivesTheTimeShowsInRateAndPercentiles() throws InterruptedException {
+  void overrunningOperationAffectsRateAndLatency() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     Round round = Load.closed(1, Duration.ZERO, SHORT, () -> {
       Duration pause = calls.getAndIncrement() == 0 ? SHORT.multipliedBy(2) : Duration.ZERO;
@@ -48,7 +48,7 @@ class LoadTest {
   }
 
   @Test
-  void theWarmUpDoesNotCount() throws InterruptedException {
+  void warmUpIsNotMeasured() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     Round round = Load.closed(1, SHORT, SHORT, () -> {
       calls.incrementAndGet();
@@ -58,20 +58,20 @@ class LoadTest {
   }
 
   @Test
-  void errorsAreCountedByTextAndNotAsCompleted() throws InterruptedException {
+  void errorsAreCountedSeparatelyByMessage() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     Round round = Load.closed(1, Duration.ZERO, SHORT, () -> {
       LockSupport.parkNanos(1_000_000);
       if (calls.incrementAndGet() == 3)
-        throw new IOException("the plug was pulled");
+        throw new IOException("connection lost");
     });
-    assertThat(round.errors()).isEqualTo(Map.of("the plug was pulled", 1L));
+    assertThat(round.errors()).isEqualTo(Map.of("connection lost", 1L));
     assertThat(round.failed()).isEqualTo(1);
     assertThat(round.completed()).isEqualTo(calls.get() - 1);
   }
 
   @Test
-  void callersThatOnlyFailGiveUp() throws InterruptedException {
+  void clientsStopAfterRepeatedFailures() throws InterruptedException {
     Round round = Load.closed(2, Duration.ZERO, Duration.ofHours(1), () -> {
       throw new IOException("no");
     });
@@ -81,7 +81,7 @@ class LoadTest {
   }
 
   @Test
-  void atAFixedRateAStallCountsForAllThatWasDueMeanwhile() throws InterruptedException {
+  void fixedRateAvoidsCoordinatedOmission() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     Duration stall = Duration.ofMillis(400);
     Load.Operation stalling = () -> {
@@ -89,7 +89,7 @@ class LoadTest {
         Thread.sleep(stall);
     };
     Round open = Load.atRate(1, 100, Duration.ZERO, Duration.ofSeconds(1), stalling);
-    // A hundred were due in the second, forty of them while the only caller stood still.
+    // Of the 100 operations scheduled in this second, 40 were due while the only client was stalled.
     assertThat(open.completed()).isEqualTo(100);
     assertThat(open.millis(100)).isGreaterThanOrEqualTo(399);
     assertThat(open.millis(75)).isGreaterThan(100);
@@ -98,11 +98,11 @@ class LoadTest {
       stalling.run();
       Thread.sleep(10);
     });
-    assertThat(closed.millis(75)).as("callers that wait do not see it").isLessThan(100);
+    assertThat(closed.millis(75)).as("a closed loop hides the stall").isLessThan(100);
   }
 
   @Test
-  void atAFixedRateNoMoreIsStartedThanIsDue() throws InterruptedException {
+  void fixedRateStartsOnlyScheduledOperations() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     Round round = Load.atRate(8, 50, SHORT, SHORT.multipliedBy(2), calls::incrementAndGet);
     assertThat(calls).hasValue(30);

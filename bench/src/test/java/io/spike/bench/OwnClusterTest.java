@@ -35,7 +35,7 @@ class OwnClusterTest {
   }
 
   @Test
-  void anInterruptedBenchmarkRemovesItsCluster(@TempDir Path directory) throws Exception {
+  void interruptedBenchmarkRemovesItsCluster(@TempDir Path directory) throws Exception {
     Path clusters = Files.createDirectory(directory.resolve("clusters"));
     Path launcher = Files.writeString(directory.resolve("spike"), """
         #!/bin/sh
@@ -51,7 +51,7 @@ class OwnClusterTest {
   }
 
   @Test
-  void optionsThatAreToBeMeasuredReachTheServersAndNothingOfAnotherClusterDoes() {
+  void environmentKeepsJvmOptionsAndDropsClusterSettings() {
     Map<String, String> environment = new HashMap<>(Map.of("PATH", "/bin", "SPIKE_JVM_OPTIONS", "-XX:NewRatio=3",
         "SPIKE_ADDR", "https://elsewhere:8553", "SPIFFE_ENDPOINT_SOCKET", "unix:///elsewhere", "SPIKE_BUILD", "x"));
     OwnCluster.separate(environment);

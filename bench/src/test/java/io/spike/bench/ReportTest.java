@@ -18,7 +18,7 @@ class ReportTest {
   private Path directory = Path.of("");
 
   @Test
-  void theTableHasARowForEachRoundAndTheRatioOfLikeWithLike() {
+  void tableShowsMediansAndBaselineRatio() {
     Series bare = Series.of("baseline", "bare", round(64, 500, Map.of()));
     Report report = new Report("write", "here", 256, 0,
         List.of(ours(round(1, 100, Map.of())), ours(round(64, 900, Map.of()), round(64, 1_000, Map.of("no leader", 2L)),
@@ -33,14 +33,14 @@ class ReportTest {
   }
 
   @Test
-  void theDiskIsShownWithoutARatio() {
+  void diskResultHasNoRatio() {
     Series disk = Series.of("disk", "fsync", round(1, 300, Map.of()));
     Report report = new Report("write", "here", 256, 0, List.of(ours(round(1, 100, Map.of()))), List.of(disk));
     assertThat(report.table()).contains("fsync, 1 in flight: 300/s").doesNotContain("times that");
   }
 
   @Test
-  void jsonHasTheSameFigures() throws Exception {
+  void jsonContainsMeasuredFigures() throws Exception {
     Path file = directory.resolve("report.json");
     Report report = new Report("read", "here", 16, 0, List.of(ours(round(8, 50, Map.of("gone", 1L))
         .withUsage(new Usage(Duration.ofMillis(1500), Duration.ofMillis(250), 4096, 1 << 20)))), List.of());

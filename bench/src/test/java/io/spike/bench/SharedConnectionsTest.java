@@ -64,7 +64,7 @@ class SharedConnectionsTest {
   }
 
   @Test
-  void callersShareTheConnectionsAndEachGetsItsOwnAnswer() throws Exception {
+  void callersShareConnectionsAndGetOwnResponses() throws Exception {
     for (int each : List.of(1, 3)) {
       seen.clear();
       try (SharedConnections connections = connections(each)) {
@@ -75,7 +75,7 @@ class SharedConnectionsTest {
   }
 
   @Test
-  void noRequestFailsWhileSvidsRotateAndNewOnesAreShown() throws Exception {
+  void svidRotationReconnectsWithoutFailedRequests() throws Exception {
     AtomicBoolean rotated = new AtomicBoolean();
     try (SharedConnections connections = connections(1);
         ExecutorService rotation = Executors.newSingleThreadExecutor()) {
@@ -95,7 +95,7 @@ class SharedConnectionsTest {
   }
 
   @Test
-  void aLargeBodyComesBackWhole() throws Exception {
+  void largeBodyRoundTrips() throws Exception {
     String body = "x".repeat(LARGE);
     try (SharedConnections connections = connections(1)) {
       assertThat(connections.post("/", body.getBytes(StandardCharsets.US_ASCII))).asString().isEqualTo(body);
@@ -103,7 +103,7 @@ class SharedConnectionsTest {
   }
 
   @Test
-  void whatANodeRefusesFailsWithItsWords() throws Exception {
+  void errorIncludesServerStatusAndMessage() throws Exception {
     try (SharedConnections connections = connections(1)) {
       assertThatThrownBy(() -> connections.post("/refused", new byte[1]))
           .hasMessage("127.0.0.1:" + server.port() + " responded with status 503: not today");
@@ -111,7 +111,7 @@ class SharedConnectionsTest {
   }
 
   @Test
-  void whereANodeDoesNotAnswerAnyMoreItsSuccessorIsFound() throws Exception {
+  void reconnectsToReplacementNode() throws Exception {
     try (SharedConnections connections = connections(1)) {
       connections.post("/", new byte[1]);
       server.close();
@@ -119,14 +119,14 @@ class SharedConnectionsTest {
       try {
         connections.post("/", new byte[1]);
       } catch (IOException e) {
-        // One may have been under way.
+        // The request may have been sent before the client noticed the close.
         assertThat(e).hasMessageContaining("closed the connection without a response");
       }
       assertThat(connections.post("/", new byte[1])).hasSize(1);
     }
   }
 
-  /** Has each caller ask for its own words, once at least. */
+  /** Makes each caller post its own text at least once, and checks the echo. */
   private static void callAll(Poster poster, BooleanSupplier more) throws Exception {
     List<Future<?>> callers = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -156,7 +156,7 @@ class SharedConnectionsTest {
     address = URI.create("https://127.0.0.1:" + server.port());
   }
 
-  /** Answers with what it is sent. */
+  /** Responds with the request body. */
   private final class Echo extends Handler.Abstract.NonBlocking {
 
     @Override

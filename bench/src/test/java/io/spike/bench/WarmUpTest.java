@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class WarmUpTest {
 
   @Test
-  void slowStretchesAmongGrowingOnesAreNotTheEnd() {
+  void continuesThroughTemporarySlowdowns() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (double rate : new double[]{400, 390, 600, 800, 780, 700, 790, 850}) {
       warmUp.add(rate, 0);
@@ -23,7 +23,7 @@ class WarmUpTest {
   }
 
   @Test
-  void fourStretchesThatAreHardlyFasterThanTheBestAreTheEnd() {
+  void endsAfterFourPeriodsWithoutGrowth() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (double rate : new double[]{1000, 1015, 1005, 1012}) {
       warmUp.add(rate, 0);
@@ -34,7 +34,7 @@ class WarmUpTest {
   }
 
   @Test
-  void smallStepsTogetherAreGrowth() {
+  void smallGainsAccumulateAsGrowth() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     double rate = 1000;
     for (int i = 0; i < 12; i++) {
@@ -44,7 +44,7 @@ class WarmUpTest {
   }
 
   @Test
-  void aRateThatGrowsForEverIsNotWaitedFor() {
+  void endsAtMaxPeriodsDespiteGrowth() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     double rate = 1;
     for (int i = 0; i < WarmUp.MAX; i++) {
@@ -55,7 +55,7 @@ class WarmUpTest {
   }
 
   @Test
-  void codeIsNotWarmWhileCompilersAreBusy() {
+  void continuesWhileCompilersAreBusy() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (int i = 0; i < 10; i++) {
       warmUp.add(1000, 0.2);
@@ -66,7 +66,7 @@ class WarmUpTest {
   }
 
   @Test
-  void whatFailsWhileItWarmsUpIsNotForgotten() throws InterruptedException {
+  void keepsErrorsOfAllPeriods() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     List<String> said = new ArrayList<>();
     Round warm = WarmUp.run(2, Duration.ofMillis(20), WarmUp.MAX, () -> {
@@ -78,14 +78,14 @@ class WarmUpTest {
   }
 
   @Test
-  void codeThatAnotherSubjectOfTheSameProcessesRanIsWarm() {
+  void alreadyWarmCodeNeedsOnePeriod() {
     Session session = new Session(12);
     Subject gets = subject().withCode("read");
     assertThat(session.stretches(gets)).isEqualTo(12);
     assertThat(session.stretches(gets)).isEqualTo(1);
     assertThat(session.stretches(subject().withCode("write"))).isEqualTo(12);
     assertThat(session.stretches(subject())).isEqualTo(12);
-    assertThat(session.stretches(subject())).as("its processes are new each time").isEqualTo(12);
+    assertThat(session.stretches(subject())).as("a subject with its own processes starts cold").isEqualTo(12);
   }
 
   private static Subject subject() {

@@ -19,7 +19,7 @@ class AuditCommandIT {
   Path temporary;
 
   @Test
-  void figuresOfEachKindArePrinted() throws Exception {
+  void printsAllMeasurements() throws Exception {
     StringWriter out = new StringWriter();
     AuditCommand command = new AuditCommand(new WorkDirectory() {
       @Override

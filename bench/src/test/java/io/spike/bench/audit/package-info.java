@@ -1,4 +1,4 @@
-/** The bench of the audit trail on a few records. */
+/** Tests of the audit benchmark. */
 @NullMarked
 package io.spike.bench.audit;
 

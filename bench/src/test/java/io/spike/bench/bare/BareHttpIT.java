@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BareHttpIT {
 
   @Test
-  void theBareServerTakesPutsAnswersGetsOfTheirSizeAndIsGoneWhenItCloses(@TempDir Path directory) throws Exception {
-    // As a directory is that somebody names from where they stand.
+  void servesPutsAndGetsAndStopsOnClose(@TempDir Path directory) throws Exception {
+    // Users may pass a relative directory.
     BareHttp bare = BareHttp.start(Path.of("").toAbsolutePath().relativize(directory), 100);
     try (bare;
         SpikeClient client = SpikeClient.open(bare.settings());

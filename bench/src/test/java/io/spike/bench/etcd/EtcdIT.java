@@ -20,7 +20,7 @@ class EtcdIT {
   private Path directory = Path.of("");
 
   @Test
-  void whatIsPutIsGotBackAndNoProcessIsLeft() throws Exception {
+  void servesPutAndGetAndStopsOnClose() throws Exception {
     Optional<Path> program = Etcd.program();
     Prerequisites.require(program.isPresent(), "etcd");
     List<ProcessHandle> processes;

@@ -29,14 +29,14 @@ class MicroCommandIT {
   @TempDir
   private Path directory = Path.of("");
 
-  /** Whoever measures on this machine meanwhile holds it; nothing is measured here. */
+  /** A concurrent benchmark may hold the lock, and timings do not matter here. */
   @BeforeAll
-  static void needNoLock() {
+  static void ignoreJmhLock() {
     System.setProperty("jmh.ignoreLock", "true");
   }
 
   @Test
-  void oneOfEachClassIsMeasured() throws Exception {
+  void runsEveryBenchmarkClass() throws Exception {
     StringWriter out = new StringWriter();
     Path json = directory.resolve("figures.json");
     MicroCommand micro = command("(append|includes|workload|decodeEntry|encrypt|parsePut|cold|evolve|put)$", "--quick",
@@ -56,7 +56,7 @@ class MicroCommandIT {
   @CsvSource({"Nonesuch, no benchmark name matches 'Nonesuch'",
       "(, '''('' is not a valid regular expression: Unclosed group'",
       "--forks=-1, '--forks must be 0 or more, not -1'"})
-  void whatCannotBeMeasuredIsNamed(String argument, String message) throws CommandException {
+  void rejectsInvalidArguments(String argument, String message) throws CommandException {
     MicroCommand micro = command(argument);
     assertThatThrownBy(micro::call)
         .isInstanceOf(IllegalArgumentException.class).hasMessage(message);

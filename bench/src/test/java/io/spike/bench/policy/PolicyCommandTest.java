@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PolicyCommandTest {
 
   @Test
-  void eachSizeIsMeasuredInBothShapes() throws CommandException {
+  void measuresAnchoredAndUnanchoredPoliciesPerSize() throws CommandException {
     StringWriter out = new StringWriter();
     PolicyCommand policy = command("--policies=10,50", "--decisions=50");
     policy.writeTo(new PrintWriter(out), new PrintWriter(out));
@@ -22,7 +22,7 @@ class PolicyCommandTest {
   }
 
   @Test
-  void aSizeOutOfRangeIsNamed() throws CommandException {
+  void rejectsSizeOutOfRange() throws CommandException {
     PolicyCommand policy = command("--policies=0");
     assertThatThrownBy(policy::call).hasMessage("--policies must be 1 to 1000000, not 0");
   }

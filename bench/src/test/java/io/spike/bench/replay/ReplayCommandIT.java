@@ -25,7 +25,7 @@ class ReplayCommandIT {
   private Path directory = Path.of("");
 
   @Test
-  void everyPhaseIsMeasuredAndNothingIsLeftBehind() throws Exception {
+  void measuresEveryPhaseAndCleansUp() throws Exception {
     StringWriter out = new StringWriter();
     ReplayCommand replay = command("--secrets=300", "--value-bytes=64", "--heap=128");
     replay.writeTo(new PrintWriter(out), new PrintWriter(new StringWriter()));
@@ -42,7 +42,7 @@ class ReplayCommandIT {
   @ParameterizedTest
   @CsvSource({"--secrets=0, '--secrets must be 1 to 50000000, not 0'",
       "--value-bytes=7, '--value-bytes must be 8 to 1048576, not 7'"})
-  void aSizeOutOfRangeIsNamed(String argument, String message) throws CommandException {
+  void rejectsSizeOutOfRange(String argument, String message) throws CommandException {
     ReplayCommand replay = command(argument);
     assertThatThrownBy(replay::call).hasMessage(message);
   }

@@ -1,4 +1,4 @@
-/** Tests of the arithmetic that figures rest on. */
+/** Tests of the benchmarks. */
 @NullMarked
 package io.spike.bench.replay;
 
