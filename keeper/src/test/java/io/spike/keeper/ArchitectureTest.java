@@ -11,7 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 class ArchitectureTest {
 
   @ArchTest
-  static final ArchRule OF_THE_STORE_ONLY_CRYPTO_AND_FILES_ARE_USED = classes().should().onlyDependOnClassesThat()
+  static final ArchRule USES_ONLY_CRYPTO_AND_FILES_FROM_STORE = classes().should().onlyDependOnClassesThat()
       .resideInAnyPackage("java..", "javax.net.ssl..", "org.jspecify..", "org.slf4j..", "org.eclipse.jetty..",
           "io.spike.server",
           "io.spike.keeper..", "io.spike.store.crypto..", "io.spike.store.files..", "io.spike.identity",

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * SHA-256(root key) is the first coefficient of SPIKE's polynomial of two shares: whoever finds it, as a check value of the key
- * for instance, needs one share alone. The vectors are those of SPIKE's own derivation.
+ * With a threshold of two, SHA-256(root key) is the first coefficient of SPIKE's polynomial. If it is stored, for example
+ * as a key check value, one share reveals the key. The vectors come from SPIKE's own derivation.
  */
 class BareKeyHashTest {
 
@@ -38,7 +38,7 @@ class BareKeyHashTest {
   private static final Caller CALLER = new Caller("spiffe://spike.ist/spike/nexus", "initialize", "127.0.0.1");
 
   @Test
-  void aStateThatHoldsTheHashOfTheKeyGivesItToWhoeverHasOneShare() {
+  void storedKeyHashAndOneShareRevealKey() {
     byte[] state = new byte[500];
     new SecureRandom().nextBytes(state);
     System.arraycopy(SpikeShareSet.sha256(ROOT), 0, state, 123, 32);
@@ -48,7 +48,7 @@ class BareKeyHashTest {
   }
 
   @Test
-  void nothingThatWeStoreOrReplicateGivesItWithAnyShareOfOursOrSpikes(@TempDir Path directory) throws IOException {
+  void storedStateAndOneShareDoNotRevealKey(@TempDir Path directory) throws IOException {
     try (SecretBytes key = SecretBytes.copyOf(ROOT);
         ShareSet shareSet = Shamir.shareSet(key, 2, 3, new SecureRandom())) {
       List<Shard> shards = shareSet.shards(key);
@@ -61,7 +61,7 @@ class BareKeyHashTest {
     }
   }
 
-  /** What the Raft log carries, and the files of the store, of a cluster that was initialized under this key. */
+  /** The Raft entries and store files of a cluster that was initialized with this key. */
   private static byte[] stateUnder(SecretBytes key, ShareSet shareSet, List<Shard> shards, Path directory)
       throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -89,7 +89,7 @@ class BareKeyHashTest {
     return batch;
   }
 
-  /** Takes every 32 bytes of the state for the first coefficient: share - index * coefficient is the key where one is it. */
+  /** Tries every 32-byte window of the state as the first coefficient: key = share - index * coefficient. */
   private static boolean givesTheKey(byte[] state, byte[] share, int index) {
     BigInteger wanted = new BigInteger(1, ROOT);
     BigInteger found = new BigInteger(1, share);

@@ -44,7 +44,7 @@ class BootstrapTest {
   }
 
   @Test
-  void afterwardsNexusHoldsTheKeyOfTheShards() throws Exception {
+  void initializesNexusAndDistributesShards() throws Exception {
     assertThat(run(false)).isEqualTo(Outcome.INITIALIZED);
     assertThat(nexus.isInitialized()).isTrue();
     assertThat(keepers).allSatisfy(keeper -> assertThat(keeper.state().wire()).isEqualTo("holds-shard"));
@@ -52,7 +52,7 @@ class BootstrapTest {
   }
 
   @Test
-  void aSecondRunChangesNothingAndSaysSoAlsoWhenForced() throws Exception {
+  void secondRunChangesNothingEvenWhenForced() throws Exception {
     run(false);
     for (boolean force : new boolean[]{false, true}) {
       byte[] before = shard(1);
@@ -63,7 +63,7 @@ class BootstrapTest {
   }
 
   @Test
-  void whatAnUnfinishedRunLeftIsRefusedByNameAndReplacedByForce() throws Exception {
+  void shardsOfUnfinishedRunRequireForce() throws Exception {
     nexus.answerWith(VerifyingNexus.Mood.LATER);
     failsAs(Kind.UNREACHABLE, () -> runFor(Duration.ofMillis(500), false), "retry with --force");
     byte[] left = shard(1);
@@ -76,7 +76,7 @@ class BootstrapTest {
   }
 
   @Test
-  void twoRunsAtOnceEndInOneKeyAndOneClearRefusal() throws Exception {
+  void concurrentRunsInitializeOnlyOnce() throws Exception {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var outcomes = new ArrayList<String>();
       Callable<String> attempt = () -> {
@@ -95,19 +95,19 @@ class BootstrapTest {
   }
 
   @Test
-  void aForcedRunAgainstKeepersThatNexusHasTakenUpIsRefused() throws Exception {
+  void forceCannotReplaceShardsFromNexus() throws Exception {
     lab.client(lab.nexus(), Lab.addresses(keepers)).contribute(1, Lab.filled(3), false);
     failsAs(Kind.CONFLICT, () -> run(true), "Keeper 1", "cannot replace");
   }
 
   @Test
-  void aRunWhoseKeyWasOvertakenByAnotherIsVoid() throws Exception {
+  void failsIfNexusAdoptedAnotherKey() throws Exception {
     nexus.answerWith(VerifyingNexus.Mood.OVERTAKEN);
     failsAs(Kind.CONFLICT, () -> run(false), "a different root key");
   }
 
   @Test
-  void aKeeperThatIsDownEndsTheRunAndTellsWhatStands() throws Exception {
+  void unreachableKeeperFailsRunUntilForcedRetry() throws Exception {
     var addresses = Lab.addresses(keepers);
     var run = bootstrap(own, addresses, List.of(nexus.address()), 3, Lab.TIMEOUT, false);
     keepers.get(1).close();
@@ -118,13 +118,13 @@ class BootstrapTest {
   }
 
   @Test
-  void aWrongHashIsFatalAtOnce() throws Exception {
+  void wrongVerificationHashIsFatal() throws Exception {
     nexus.answerWith(VerifyingNexus.Mood.WRONG_HASH);
     failsAs(Kind.WRONG_HASH, () -> run(false), "wrong verification hash");
   }
 
   @Test
-  void withoutAnyNexusNothingIsChanged() throws Exception {
+  void unreachableNexusChangesNothing() throws Exception {
     var nowhere = Lab.nowhere();
     failsAs(Kind.UNREACHABLE, () -> bootstrap(own, Lab.addresses(keepers), List.of(nowhere), 3, Duration.ofMillis(300),
         false).run(), nowhere.toString(), "nothing was changed");
@@ -132,14 +132,14 @@ class BootstrapTest {
   }
 
   @Test
-  void aNodeThatIsDownDoesNotMatterWhenAnotherAnswers() throws Exception {
+  void oneReachableNexusIsEnough() throws Exception {
     var some = List.of(Lab.nowhere(), nexus.address());
     assertThat(bootstrap(own, Lab.addresses(keepers), some, 3, Lab.TIMEOUT, false).run())
         .isEqualTo(Outcome.INITIALIZED);
   }
 
   @Test
-  void settingsThatContradictEachOtherAndAWrongRoleAreNamed() throws Exception {
+  void rejectsInvalidSettingsAndWrongRole() throws Exception {
     var addresses = Lab.addresses(keepers);
     var nodes = List.of(nexus.address());
     failsAs(Kind.CONFIGURATION, () -> bootstrap(own, addresses, nodes, 5, Lab.TIMEOUT, false).run(),

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With an encrypter a Keeper has its shards again after a loss of power; a file that does not open leaves it empty. */
+/** With an encrypter, a Keeper restores its shards after a restart. It starts empty if the file cannot be decrypted. */
 class EncryptedShardsTest {
 
   private static final String WORKS = "case $1 in seal) base64 > \"$2\" ;; open) base64 -d \"$2\" ;; esac";
@@ -29,14 +29,14 @@ class EncryptedShardsTest {
   private Path file;
 
   @BeforeEach
-  void encrypterThatWorks() throws Exception {
+  void createWorkingEncrypter() throws Exception {
     encrypter = directory.resolve("encrypter");
     file = directory.resolve("shards");
     encryptBy(WORKS);
   }
 
   @Test
-  void whatWasEncryptedIsThereAgain() throws Exception {
+  void restartRestoresShardsUnlessFileIsCorrupt() throws Exception {
     try (HeldShards held = new HeldShards(); EncryptedShards encrypted = new EncryptedShards(encrypter, file, held)) {
       held.contribute(shard(7), Contributor.NEXUS, false, 1, 0);
       held.contribute(shard(8), Contributor.NEXUS, false, 2, 1);
@@ -54,7 +54,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void whatCouldNotBeEncryptedIsWhenNexusGivesTheSameShardAgain() throws Exception {
+  void failedSaveIsRetriedOnNextContribution() throws Exception {
     Path failed = directory.resolve("failed");
     encryptBy("mkdir " + failed + " 2>/dev/null && exit 1\n" + WORKS);
     try (Lab lab = new Lab(); SecretBytes given = Lab.filled(7)) {
@@ -68,7 +68,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void theShardOfAClosedRootEpochLeavesTheFile() throws Exception {
+  void shardOfClosedEpochIsRemovedFromFile() throws Exception {
     try (Lab lab = new Lab(); SecretBytes old = Lab.filled(7); SecretBytes next = Lab.filled(8)) {
       KeeperServer keeper = keeper(lab);
       KeeperClient nexus = lab.client(lab.nexus(), List.of(Lab.address(keeper)));
@@ -83,7 +83,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void whatAFailedBootstrapLeftIsReplacedByAForcedOneAfterARestartToo() throws Exception {
+  void forcedBootstrapReplacesRestoredBootstrapShard() throws Exception {
     try (HeldShards held = new HeldShards(); EncryptedShards encrypted = new EncryptedShards(encrypter, file, held)) {
       held.contribute(shard(7), Contributor.BOOTSTRAP, false, 0, 0);
       encrypted.save();
@@ -93,7 +93,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void anEncrypterThatHangsIsEndedAndTheKeeperStartsEmptyAndStops() throws Exception {
+  void hangingEncrypterBlocksNeitherStartNorStop() throws Exception {
     Files.writeString(file, "sealed");
     encryptBy("sleep 1000");
     try (HeldShards held = new HeldShards();
@@ -115,7 +115,7 @@ class EncryptedShardsTest {
         new KeeperSettings.Encrypter(encrypter, file)));
   }
 
-  /** What a Keeper would hold that starts now. */
+  /** The shards that a Keeper would restore if it started now. */
   private HeldShards opened() {
     HeldShards held = new HeldShards();
     new EncryptedShards(encrypter, file, held).close();

@@ -29,7 +29,7 @@ class KeeperClientTest {
   }
 
   @Test
-  void aShardGoesThereAndComesBack() throws Exception {
+  void contributedShardCanBeReadBack() throws Exception {
     var client = lab.client(lab.nexus(), Lab.addresses(lab.keepers(2)));
     try (var shard = Lab.filled(9)) {
       assertThat(client.shard(2)).isEmpty();
@@ -42,7 +42,7 @@ class KeeperClientTest {
   }
 
   @Test
-  void callsGoOnWhileBothSidesRotate() throws Exception {
+  void callsSucceedDuringAuthorityRotation() throws Exception {
     var source = lab.nexus();
     var client = lab.client(source, Lab.addresses(lab.keepers(1)));
     for (int round = 1; round <= 10; round++) {
@@ -53,7 +53,7 @@ class KeeperClientTest {
   }
 
   @Test
-  void itListensOnceForItsIdentityAndNoMoreWhenItIsClosed() {
+  void closeRemovesOnlyIdentityListener() {
     try (var source = lab.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"))) {
       var client = new KeeperClient(source, lab.roles, List.of(URI.create("https://127.0.0.1:1")));
       source.rotate();
@@ -64,7 +64,7 @@ class KeeperClientTest {
   }
 
   @Test
-  void anAnswerFromAnythingButAKeeperIsNotTaken() throws Exception {
+  void rejectsServerWithoutKeeperIdentity() throws Exception {
     var impostor = lab
         .opened(KeeperServer.start(Lab.loopback(0), null, lab.identity("/spike/nexus/x"), lab.roles, lab.audit()));
     var client = lab.client(lab.nexus(), List.of(Lab.address(impostor)));
@@ -73,7 +73,7 @@ class KeeperClientTest {
   }
 
   @Test
-  void failuresTellWhatToDo() throws Exception {
+  void failuresReportKindAndAddress() throws Exception {
     var addresses = List.of(Lab.address(lab.keeper()), Lab.nowhere());
     var bootstrap = lab.client(lab.bootstrap(), addresses);
     bootstrap.contribute(1, Lab.filled(1), false);
@@ -85,7 +85,7 @@ class KeeperClientTest {
   }
 
   @Test
-  void aListOfKeepersThatCannotBeRightIsRefusedByName() {
+  void rejectsInvalidKeeperAddresses() {
     var source = lab.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"));
     lab.opened(source);
     for (var bad : List.of(List.<URI>of(), List.of(URI.create("http://a")), List.of(URI.create("a:1")),

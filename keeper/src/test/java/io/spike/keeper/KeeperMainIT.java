@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Keeper as a process of its own, under the real Workload API protocol. */
+/** Runs the Keeper as a separate process, with a real Workload API. */
 @Tag("packaging")
 class KeeperMainIT {
 
@@ -49,7 +49,7 @@ class KeeperMainIT {
   }
 
   @Test
-  void itServesUntilItIsToldToStop() throws Exception {
+  void servesUntilSigterm() throws Exception {
     int port = Lab.nowhere().getPort();
     var keeper = spawn("--listen", "127.0.0.1:" + port);
     try {
@@ -67,7 +67,7 @@ class KeeperMainIT {
   }
 
   @Test
-  void whatKeepsItFromStartingIsOneSentenceAndItsStatus() throws Exception {
+  void startupFailuresGiveMessageAndExitCode() throws Exception {
     assertThat(failure(USAGE, "--lisen", ":1")).isEqualTo("spike keeper: unknown flag '--lisen'\n");
     assertThat(failure(USAGE, "--development", "yes")).isEqualTo(
         "spike keeper: --development is 'yes', not true or false\n");
@@ -77,7 +77,7 @@ class KeeperMainIT {
       assertThat(failure(FAILED, "--listen", "127.0.0.1:0", "--health", ":" + taken.getLocalPort()))
           .contains("spike keeper: cannot listen on").contains(Integer.toString(taken.getLocalPort()));
     }
-    // No mistake in the settings, after which a service manager does not try again. No DNS is asked for an empty label.
+    // Not a usage error, which a service manager would not retry. The empty label fails without a DNS lookup.
     assertThat(failure(FAILED, "--listen", "no..host:1")).isEqualTo(
         "spike keeper: --listen contains host 'no..host', which cannot be resolved\n");
     registrations.setEveryone(SpiffeId.parse("spiffe://spike.ist/spike/nexus"));

@@ -43,7 +43,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void aContributedShardIsGivenBackInSpikesExactBytesAndHeaders() throws Exception {
+  void shardResponseMatchesSpikeWireFormat() throws Exception {
     var taken = Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
     assertThat(taken.statusCode()).isEqualTo(200);
     assertThat(taken.body()).isEqualTo("{}");
@@ -57,7 +57,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void aRootEpochThatIsNoNumberIsRefusedAndChangesNothing() throws Exception {
+  void nonNumericRootEpochIsRejected() throws Exception {
     Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
     for (var header : new String[]{"X-Spike-Root-Epoch", "X-Spike-Kept-Root-Epoch"}) {
       var answer = nexus.send(HttpRequest.newBuilder(base.resolve(CONTRIBUTE)).header(header, "two")
@@ -69,14 +69,14 @@ class KeeperServerTest {
   }
 
   @Test
-  void aKeeperWithoutAShardNeverAnswers200() throws Exception {
+  void readFromEmptyKeeperReturns400() throws Exception {
     var answer = Lab.post(nexus, base, SHARD, "{}");
     assertThat(answer.statusCode()).isEqualTo(400);
     assertThat(answer.body()).isEqualTo("{\"shard\":null,\"Err\":\"api_bad_request\"}");
   }
 
   @Test
-  void whatIsNoShardIsRefusedAndChangesNothing() throws Exception {
+  void malformedShardIsRejected() throws Exception {
     Lab.post(nexus, base, CONTRIBUTE, shard(1));
     String zeros = IntStream.range(0, 32).mapToObj(_ -> "0").collect(Collectors.joining(","));
     for (var body : new String[]{"", "{", "[]", "{\"shard\":null}", "{}", "null", "{\"shard\":[" + zeros + "]}",
@@ -103,7 +103,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void bootstrapMayNotReadAShard() throws Exception {
+  void bootstrapCannotReadShard() throws Exception {
     Lab.post(nexus, base, CONTRIBUTE, shard(1));
     var answer = Lab.post(bootstrap, base, SHARD, "{}");
     assertThat(answer.statusCode()).isEqualTo(401);
@@ -111,7 +111,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void theHandshakeFailsForEveryoneButNexusAndBootstrap() {
+  void handshakeAcceptsOnlyNexusAndBootstrap() {
     for (var path : new String[]{"/spike/keeper", "/spike/pilot/role/superuser", "/spike/nexus2", "/workload"}) {
       var stranger = lab.http(lab.identity(path));
       assertThatIOException().as(path).isThrownBy(() -> Lab.post(stranger, base, SHARD, "{}"));
@@ -119,13 +119,13 @@ class KeeperServerTest {
   }
 
   @Test
-  void idsBelowTheRoleCountAsTheRole() throws Exception {
+  void idBelowRolePathHasThatRole() throws Exception {
     var replica = lab.http(lab.identity("/spike/nexus/nexus-1"));
     assertThat(Lab.post(replica, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
   }
 
   @Test
-  void aBodyAbove64KibIsRefused() throws Exception {
+  void bodyAbove64KibReturns413() throws Exception {
     var answer = Lab.post(nexus, base, CONTRIBUTE, "{\"shard\":[1]}" + " ".repeat(KeeperServer.MAX_BODY_BYTES));
     assertThat(answer.statusCode()).isEqualTo(413);
     assertThat(answer.body()).isEqualTo(BAD);
@@ -134,9 +134,9 @@ class KeeperServerTest {
   }
 
   @Test
-  void bootstrapReplacesAnotherShardOnlyWhenForcedAndNeverNexuss() throws Exception {
+  void forcedBootstrapReplacesOnlyBootstrapShards() throws Exception {
     assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
-    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).as("the same again").isEqualTo(200);
+    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).as("same shard again").isEqualTo(200);
     var refused = Lab.post(bootstrap, base, CONTRIBUTE, shard(2));
     assertThat(refused.statusCode()).isEqualTo(409);
     assertThat(refused.body()).isEqualTo("{\"err\":\"entity_exists\"}");
@@ -152,14 +152,14 @@ class KeeperServerTest {
   }
 
   @Test
-  void aForcedCallIsRefusedAlsoWhenNexusHasOnlyConfirmedTheShard() throws Exception {
+  void forceCannotReplaceShardConfirmedByNexus() throws Exception {
     Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
     Lab.post(nexus, base, CONTRIBUTE, shard(1));
     assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode()).isEqualTo(409);
   }
 
   @Test
-  void aPeerWhoseBundleIsGoneIsRefusedOnItsOpenConnection() throws Exception {
+  void removedBundleRejectsPeerOnOpenConnection() throws Exception {
     var source = lab.authority.svidSource(io.spike.identity.SpiffeId.parse("spiffe://spike.ist/spike/keeper"));
     lab.opened(source);
     var guarded = lab.opened(KeeperServer.start(Lab.loopback(0), null, source, lab.roles, lab.audit()));
@@ -169,7 +169,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void thePlainPortSaysWhetherThereIsAShardWhenTheIdentityEndsAndWhatTheAuditStreamLeavesOutAndNothingElse()
+  void healthPortServesStateAndMetricsButNoShards()
       throws Exception {
     try (var plain = HttpClient.newHttpClient()) {
       var health = URI.create("http://127.0.0.1:" + keeper.healthPort() + "/health");
@@ -194,7 +194,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void aKeeperIsReadyOnlyWithAShardAndAcceptsOneWhileItIsNotReady() throws Exception {
+  void becomesReadyAfterReceivingShard() throws Exception {
     try (var plain = HttpClient.newHttpClient()) {
       var ready = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + keeper.healthPort() + "/ready")).build();
       assertThat(plain.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(503);
@@ -204,7 +204,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void aShardFromDiskOrOfAnOlderRootKeyIsNotCurrent() {
+  void restoredOrOutdatedShardIsNotCurrent() {
     byte[] shard = new byte[32];
     shard[0] = 1;
     try (var before = new HeldShards(); var restarted = new HeldShards()) {
@@ -222,7 +222,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void aPortInUseIsNamedInOneSentence() {
+  void errorNamesPortInUse() {
     assertThatThrownBy(() -> lab.keeperAt(keeper.port())).isInstanceOf(IOException.class)
         .hasMessageContaining(":" + keeper.port()).hasMessageContaining("already in use");
   }

@@ -18,7 +18,7 @@ class KeeperSettingsTest {
   private static final Map<String, String> MIN = Map.of("SPIFFE_ENDPOINT_SOCKET", "unix:///run/agent.sock");
 
   @Test
-  void theDefaultsAreSpikes() throws Exception {
+  void defaultsMatchSpike() throws Exception {
     var settings = KeeperSettings.parse(List.of(), MIN);
     assertThat(settings.listen().getPort()).isEqualTo(8443);
     assertThat(settings.listen().getAddress().isAnyLocalAddress()).isTrue();
@@ -30,7 +30,7 @@ class KeeperSettingsTest {
   }
 
   @Test
-  void flagsStandAboveTheEnvironment() throws Exception {
+  void flagsOverrideEnvironment() throws Exception {
     var environment = Map.of("SPIFFE_ENDPOINT_SOCKET", "unix:///s", "SPIKE_KEEPER_TLS_PORT", ":1",
         "SPIKE_KEEPER_HEALTH_PORT", ":2", "SPIKE_DEVELOPMENT", "true");
     var settings = KeeperSettings.parse(List.of(), environment);
@@ -44,7 +44,7 @@ class KeeperSettingsTest {
   }
 
   @Test
-  void aFileStandsBelowTheEnvironment(@TempDir Path directory) throws Exception {
+  void environmentOverridesConfigFile(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("keeper.conf"),
         "# a comment\nSPIKE_KEEPER_TLS_PORT=:1\nSPIKE_KEEPER_HEALTH_PORT = 2\n");
     var settings = KeeperSettings.parse(List.of("--config", file.toString()), Map.of("SPIKE_KEEPER_TLS_PORT", ":3"));
@@ -53,14 +53,14 @@ class KeeperSettingsTest {
   }
 
   @Test
-  void anUnknownVariableOfOursIsRefusedByNameAndThoseOfOthersAreNot() throws Exception {
+  void rejectsOnlyUnknownKeeperVariables() throws Exception {
     refused("unknown variable 'SPIKE_KEEPER_BOGUS'", Map.of("SPIKE_KEEPER_BOGUS", "1"));
     KeeperSettings.parse(List.of(), Map.of("SPIKE_KEEPER_0_SERVICE_HOST", "10.0.0.1", "SPIKE_KEEPER_PORT_8443_TCP",
         "tcp://x", "SPIKE_NEXUS_KEEPER_PEERS", "https://a:1", "BOGUS", "1"));
   }
 
   @Test
-  void whatIsWrongIsNamed() {
+  void errorsNameInvalidSetting() {
     refused("unknown flag '--lisen'", MIN, "--lisen", ":1");
     refused("unknown flag 'start'", MIN, "start");
     refused("flag --listen requires a value", MIN, "--listen");

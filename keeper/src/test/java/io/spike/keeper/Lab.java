@@ -26,7 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.Map;
 import io.spike.identity.Tls;
 
-/** Real Keepers behind real mTLS under one development authority; everything it opened ends with it. */
+/** Starts Keepers and clients with mTLS under one development authority, and closes them all at the end. */
 final class Lab implements AutoCloseable {
 
   static final SecureRandom RANDOM = new SecureRandom();
@@ -97,7 +97,7 @@ final class Lab implements AutoCloseable {
     return keepers.stream().map(Lab::address).toList();
   }
 
-  /** Where nobody listens. */
+  /** A loopback address with no listener. */
   static URI nowhere() throws IOException {
     try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return URI.create("https://127.0.0.1:" + socket.getLocalPort());
@@ -114,7 +114,7 @@ final class Lab implements AutoCloseable {
     return http.send(request.build(), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
   }
 
-  /** 32 bytes of {@code value}, a possible shard for a small one. */
+  /** 32 bytes of {@code value}; a valid shard if the value is small. */
   static SecretBytes filled(int value) {
     byte[] bytes = new byte[32];
     Arrays.fill(bytes, (byte) value);

@@ -14,10 +14,10 @@ class P256ScalarsTest {
 
   private static final BigInteger N = P256Scalars.ORDER;
 
-  /** Sums and products are BigInteger's, for random values and for those at every edge of the limbs. */
+  /** Uses random values and values at every limb boundary. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void sumsAndProductsAreThoseOfBigInteger(long seed) {
+  void addAndMultiplyMatchBigInteger(long seed) {
     var values = edges();
     var random = new Random(seed);
     for (int i = 0; i < 150; i++) {
@@ -32,7 +32,7 @@ class P256ScalarsTest {
   }
 
   @Test
-  void theOrderItselfAndAllAboveAreNotBelowTheOrder() {
+  void isBelowOrderHandlesBoundaries() {
     assertThat(P256Scalars.isBelowOrder(limbs(N.subtract(BigInteger.ONE)))).isTrue();
     assertThat(P256Scalars.isBelowOrder(limbs(BigInteger.ZERO))).isTrue();
     assertThat(P256Scalars.isBelowOrder(limbs(N))).isFalse();
@@ -41,7 +41,7 @@ class P256ScalarsTest {
   }
 
   @Test
-  void decodingAndEncodingAreBigEndianAndEachOthersInverse() {
+  void encodingIsBigEndianAndRoundTrips() {
     byte[] bytes = new byte[40];
     new Random(9).nextBytes(bytes);
     long[] limbs = P256Scalars.decode(bytes, 5);

@@ -21,10 +21,10 @@ class ShamirTest {
   private static final byte[] ORDER = HexFormat.of()
       .parseHex("ffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551");
 
-  /** Any k of n shards give the key, k-1 never do, for all k and n up to 10. */
+  /** Any k of n shards recover the key and k-1 do not, for all k and n up to 10. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void anyThresholdOfSharesGivesTheKeyAndOneLessDoesNot(int shares) {
+  void combineNeedsThresholdShares(int shares) {
     for (int threshold = 1; threshold <= shares; threshold++) {
       byte[] bytes = scalar(new Random(31L * shares + threshold));
       try (var key = SecretBytes.copyOf(bytes); var shareSet = Shamir.shareSet(key, threshold, shares, RANDOM)) {
@@ -44,7 +44,7 @@ class ShamirTest {
   }
 
   @Test
-  void aDealGivesTheSameShardsAgainFromItsCoefficients() {
+  void sameCoefficientsReproduceShards() {
     try (var key = Shamir.newKey(RANDOM);
         var shareSet = Shamir.shareSet(key, 3, 5, RANDOM);
         var again = new ShareSet(3, 5, shareSet.coefficients().duplicate())) {
@@ -57,7 +57,7 @@ class ShamirTest {
   }
 
   @Test
-  void twoDealsOfOneKeyShareNoShard() {
+  void shareSetsOfSameKeyHaveDifferentShards() {
     try (var key = Shamir.newKey(RANDOM);
         var one = Shamir.shareSet(key, 2, 3, RANDOM);
         var other = Shamir.shareSet(key, 2, 3, RANDOM)) {
@@ -67,9 +67,9 @@ class ShamirTest {
     }
   }
 
-  /** The reason for random coefficients: whoever sees SHA-256(root key) needs one more share, not k. */
+  /** With SPIKE's derived coefficients, SHA-256(root key) and one share reveal the key. */
   @Test
-  void underSpikesPolynomialTheKeysHashAndOneShareGiveTheKeyAndUnderOursTheyDoNot() {
+  void randomCoefficientsPreventKeyHashAttack() {
     byte[] rootKey = scalar(new Random(7));
     var hash = new BigInteger(1, SpikeShareSet.sha256(rootKey));
     try (var key = SecretBytes.copyOf(rootKey);
@@ -87,7 +87,7 @@ class ShamirTest {
   }
 
   @Test
-  void shardsThatCannotBeCombinedAreRefusedByName() {
+  void rejectsInvalidShards() {
     var one = new Shard(1, SecretBytes.random(32, RANDOM));
     assertThatIllegalArgumentException().isThrownBy(() -> Shamir.combine(List.of()))
         .withMessage("there are no shards to combine");
@@ -105,7 +105,7 @@ class ShamirTest {
   }
 
   @Test
-  void dealsThatMakeNoSenseAreRefusedByName() {
+  void rejectsInvalidShareSetParameters() {
     try (var key = Shamir.newKey(RANDOM);
         var large = SecretBytes.copyOf(ORDER);
         var shortKey = SecretBytes.copyOf(new byte[31])) {
@@ -128,7 +128,7 @@ class ShamirTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "spike:", "spike:1:", "spike:1:zz", "spike:256:%s", "spike:0:%s", "spike::%s",
       "spike:1000:%s", "spike:-1:%s", "pike:1:%s", "SPIKE:1:%s", "spike:1:%s00", "spike:1;%s", "1:%s"})
-  void aShardThatDoesNotReadAsOneIsRefusedWithoutQuotingIt(String pattern) {
+  void parseRejectsMalformedShardWithoutQuotingIt(String pattern) {
     String hex = "ab".repeat(32);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ShardText.parse(pattern.formatted(hex).getBytes(StandardCharsets.US_ASCII)))
@@ -136,14 +136,14 @@ class ShamirTest {
   }
 
   @Test
-  void nothingSecretIsPrinted() {
+  void toStringOmitsSecrets() {
     try (var key = Shamir.newKey(RANDOM); var shareSet = Shamir.shareSet(key, 2, 3, RANDOM)) {
       assertThat(shareSet).hasToString("ShareSet[2 of 3]");
       assertThat(shareSet.shards(key).get(1)).hasToString("Shard[2]");
     }
   }
 
-  /** All of them, or an even choice of about forty. */
+  /** All subsets, or about forty evenly spaced ones. */
   private static List<List<Shard>> sample(List<List<Shard>> subsets) {
     int step = Math.max(1, subsets.size() / 40);
     return IntStream.range(0, subsets.size()).filter(i -> i % step == 0).mapToObj(subsets::get)

@@ -41,7 +41,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void enoughShardsOfTheDealGiveTheKeyAndTheStateOfEachKeeperIsKnown() throws Exception {
+  void recoversKeyAndReportsKeeperStates() throws Exception {
     give(1, shards.get(0));
     give(3, shards.get(2));
     try (var collector = collector(List.of(shareSet)); var found = collector.attempt(this::isKey).orElseThrow()) {
@@ -53,7 +53,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void aStaleShardIsNamedAndLeftOutAndADuplicateCountsOnce() throws Exception {
+  void staleAndDuplicateShardsDoNotCount() throws Exception {
     var stale = Shamir.shareSet(key, 2, 4, Lab.RANDOM).shards(key);
     give(1, stale.get(0));
     give(2, shards.get(1));
@@ -69,7 +69,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void underAKnownDealAShardCountsUnderItsCommitmentNotItsKeeper() throws Exception {
+  void shardIndexComesFromCommitmentNotKeeper() throws Exception {
     give(1, shards.get(2));
     give(2, shards.get(0));
     try (var collector = collector(List.of(shareSet))) {
@@ -78,7 +78,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void beforeThereIsADealEveryChoiceIsACandidateAndTheCheckDecides() throws Exception {
+  void triesAllCombinationsWithoutCommitments() throws Exception {
     give(1, new Shard(1, Lab.filled(5)));
     give(2, shards.get(1));
     give(3, shards.get(2));
@@ -91,7 +91,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void bytesThatAreNoScalarAreNamedAndNotCombined() throws Exception {
+  void invalidScalarIsReportedAndSkipped() throws Exception {
     give(1, new Shard(1, Lab.filled(0xff)));
     give(2, shards.get(1));
     try (var collector = collector(List.of())) {
@@ -101,7 +101,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void aShardReadOnceCountsAlsoWhenItsKeeperIsGoneLater() throws Exception {
+  void collectedShardSurvivesKeeperOutage() throws Exception {
     var fleeting = lab.keeper();
     var two = List.of(Lab.address(fleeting), addresses.get(1));
     var pair = lab.client(lab.nexus(), two);
@@ -116,7 +116,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void whileTwoDealsAreOpenEitherGivesItsKey() throws Exception {
+  void recoversKeyOfEitherShareSetDuringRotation() throws Exception {
     var nextKey = lab.opened(Shamir.newKey(Lab.RANDOM));
     var nextShareSet = lab.opened(Shamir.shareSet(nextKey, 2, 3, Lab.RANDOM));
     var nextShards = nextShareSet.shards(nextKey);
@@ -137,7 +137,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void collectingGoesOnVisiblyUntilEnoughShardsAreThere() throws Exception {
+  void collectRetriesUntilThresholdIsReached() throws Exception {
     try (var collector = collector(List.of(shareSet)); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var found = threads.submit(() -> collector.collect(this::isKey));
       Awaitility.await().atMost(Lab.TIMEOUT)

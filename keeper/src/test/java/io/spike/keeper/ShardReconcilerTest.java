@@ -43,9 +43,9 @@ class ShardReconcilerTest {
     lab.close();
   }
 
-  /** As a rotation of the root key does: the old shard stays until the new ones are everywhere, and then until told. */
+  /** Follows the phases of a root key rotation. */
   @Test
-  void aSecondDealGoesOutBesideTheFirstAndTheFirstGoesWhenItIsNotKeptAnyMore() throws Exception {
+  void rotationKeepsOldShardsUntilEpochCloses() throws Exception {
     try (var first = care()) {
       assertThat(first.distribute()).isTrue();
     }
@@ -54,7 +54,7 @@ class ShardReconcilerTest {
     var next = fresh.commitments();
     restart(1);
     try (var both = new ShardReconciler(client, List.of(old, fresh), 0, NEVER)) {
-      assertThat(both.inspect()).as("also for one that has just lost all it held").isTrue();
+      assertThat(both.inspect()).as("includes a Keeper that restarted empty").isTrue();
       holdsEverywhere(1, commitments);
       holdsEverywhere(2, next);
       restart(2);
@@ -74,13 +74,13 @@ class ShardReconcilerTest {
       }
     }
     try (var ofAnotherTime = care()) {
-      assertThat(ofAnotherTime.inspect()).as("a leader that slept over the rotation").isFalse();
+      assertThat(ofAnotherTime.inspect()).as("a stale leader that missed the rotation").isFalse();
       holdsEverywhere(2, next);
     }
   }
 
   @Test
-  void aKeeperWithOneSlotIsGivenTheSecondDealAlone() throws Exception {
+  void singleSlotKeeperGetsOnlyNewShard() throws Exception {
     var single = lab.opened(new SingleSlotKeeper(lab));
     var mixed = lab.client(lab.nexus(), List.of(single.address(), Lab.address(keepers.get(1)),
         Lab.address(keepers.get(2))));
@@ -102,7 +102,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void aKeeperWithOneSlotKeepsItsShardWhileAnotherHoldsNone() throws Exception {
+  void singleSlotKeeperKeepsShardWhileAnotherHasNone() throws Exception {
     var slots = List.of(lab.opened(new SingleSlotKeeper(lab)), lab.opened(new SingleSlotKeeper(lab)),
         lab.opened(new SingleSlotKeeper(lab)));
     var single = lab.client(lab.nexus(), slots.stream().map(SingleSlotKeeper::address).toList());
@@ -121,8 +121,8 @@ class ShardReconcilerTest {
       }
       slots.get(2).refuse(false);
       slots.get(2).forget();
-      assertThat(both.distribute()).as("the empty one is given its shard").isFalse();
-      assertThat(both.distribute()).as("and then the others").isTrue();
+      assertThat(both.distribute()).as("the empty Keeper gets its shard first").isFalse();
+      assertThat(both.distribute()).as("then the others get theirs").isTrue();
     }
     for (int index = 1; index <= 3; index++) {
       try (var read = single.shard(index).orElseThrow()) {
@@ -132,7 +132,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void aSecondDealIsRefusedWhereKeepersWithOneSlotCouldLeaveTooFewOfEither() throws Exception {
+  void rotationIsRejectedIfSingleSlotKeepersRiskKey() throws Exception {
     var single = lab.opened(new SingleSlotKeeper(lab));
     var mixed = lab.client(lab.nexus(), List.of(single.address(), Lab.address(keepers.get(1)), Lab.nowhere()));
     assertThat(ShardReconciler.faultOfTwoDeals(mixed, 2)).as("2k - 1 Keepers").isEmpty();
@@ -160,7 +160,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void distributingGivesEachKeeperItsOwnShardWhateverItHeld() throws Exception {
+  void distributeOverwritesExistingShards() throws Exception {
     client.contribute(2, Lab.filled(7), false);
     try (var care = care()) {
       assertThat(care.distribute()).isTrue();
@@ -174,7 +174,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void anEmptyAndAWrongKeeperAreRepairedAndTheKeyIsTouchedOnlyThen() throws Exception {
+  void inspectUsesKeyOnlyToRepairShards() throws Exception {
     try (var care = care()) {
       assertThat(care.distribute()).isTrue();
       assertThat(care.inspect()).isTrue();
@@ -184,13 +184,13 @@ class ShardReconcilerTest {
       assertThat(care.wrongShards()).isEmpty();
       assertThat(care.inspect()).isTrue();
       assertThat(evaluations).hasValue(2);
-      assertThat(care.wrongShards()).as("named although it is repaired").containsExactly(
+      assertThat(care.wrongShards()).as("reported even after the repair").containsExactly(
           "Keeper 2 at " + client.address(2) + " returned a wrong shard once");
       try (var next = care()) {
         next.countOnFrom(care);
         client.contribute(2, shareSet.shards(key).get(2).value(), false);
         assertThat(next.inspect()).isTrue();
-        assertThat(next.wrongShards()).as("counted on").containsExactly(
+        assertThat(next.wrongShards()).as("counts carry over").containsExactly(
             "Keeper 2 at " + client.address(2) + " returned a wrong shard 2 times");
         assertThat(next.status()).extracting(KeeperReport::wrongShards).containsExactly(0, 2, 0);
       }
@@ -201,7 +201,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void aKeeperThatIsDownIsReportedAndTheOthersAreStillCaredFor() throws Exception {
+  void unreachableKeeperDoesNotBlockOthers() throws Exception {
     keepers.get(1).close();
     try (var care = care()) {
       assertThat(care.distribute()).isFalse();
@@ -212,7 +212,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void withoutTheKeyCareOnlyReports() throws Exception {
+  void onlyReportsWithoutKey() throws Exception {
     try (var care = new ShardReconciler(client, new ShardReconciler.Distribution(commitments, List::of), NEVER)) {
       assertThat(care.inspect()).isFalse();
       assertThat(care.distribute()).isFalse();
@@ -221,7 +221,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void theLoopRepairsAKeeperThatLostItsShardUntilItIsClosed() throws Exception {
+  void loopRepairsRestartedKeeper() throws Exception {
     try (var care = care()) {
       assertThat(states(care)).containsOnly(KeeperState.UNKNOWN);
       care.start(Duration.ofMillis(50), Duration.ofMillis(50));
@@ -233,7 +233,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void anUnreachableKeeperIsRetriedBeforeTheNextPeriod() throws Exception {
+  void unreachableKeeperIsRetriedBeforeNextPeriod() throws Exception {
     int port = keepers.get(2).port();
     keepers.get(2).close();
     try (var care = care()) {
@@ -245,7 +245,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void aDealOfAnotherSizeThanTheKeepersIsRefused() {
+  void shareCountMustMatchKeeperCount() {
     var two = lab.client(lab.nexus(), List.of(URI.create("https://a:1"), URI.create("https://b:1")));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ShardReconciler(two, new ShardReconciler.Distribution(commitments, List::of), NEVER))
@@ -253,7 +253,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void theLoopGivesAllShardsAgainWhenThatIsDueAlthoughNothingIsAmiss() throws Exception {
+  void loopRedistributesShardsPeriodically() throws Exception {
     try (var care = care(Duration.ofMillis(1))) {
       care.start(Duration.ofMillis(20), NEVER);
       Awaitility.await().atMost(Lab.TIMEOUT).until(() -> evaluations.get() > 3);

@@ -19,7 +19,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
-/** A Keeper as SPIKE's is: it knows nothing of root epochs and keeps the last shard it was given. */
+/** Behaves like SPIKE's Keeper: ignores root epochs and keeps only the last shard. */
 final class SingleSlotKeeper implements AutoCloseable {
 
   private final AtomicReference<byte @Nullable []> slot = new AtomicReference<>();
@@ -47,12 +47,12 @@ final class SingleSlotKeeper implements AutoCloseable {
     return URI.create("https://127.0.0.1:" + server.port());
   }
 
-  /** As if nobody could reach it. */
+  /** Simulates an outage. */
   void refuse(boolean now) {
     refusing = now;
   }
 
-  /** As if it had been started again. */
+  /** Simulates a restart. */
   void forget() {
     slot.set(null);
   }

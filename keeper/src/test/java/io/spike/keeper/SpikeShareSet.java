@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * How SPIKE (Go) derives its coefficients from the root key. For tests alone: it makes the first coefficient
+ * How SPIKE (Go) derives its coefficients from the root key. Only for tests: it makes the first coefficient
  * SHA-256(root key), which is why we never derive ours.
  */
 final class SpikeShareSet {

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Shares that SPIKE (Go) makes, both ways: its polynomial gives them, and they give its key. */
+/** Test vectors from SPIKE (Go): its polynomial yields these shares, and they recover its key. */
 class SpikeVectorsTest {
 
   private static final byte[] KEY_FROM_1 = hex("0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20");
@@ -18,14 +18,14 @@ class SpikeVectorsTest {
   private static final String SHARE_1 = "af236f32fa2a813f8bcb40fbaf87b2f4ded823a83c257443fea67d20d4c431e9";
 
   @Test
-  void twoOfThreeOfTheCurrentDerivation() {
+  void currentDerivationMatchesTwoOfThreeVector() {
     holds(KEY_FROM_1, SpikeShareSet.current(KEY_FROM_1, 2, 3), C1, SHARE_1,
         "5d44db62ef4efb760e8c76eb520156d9efb7398ebc1d32eaf079146290071f61",
         "0b664792e47375ac914dacdaf47afabf00964f753c14f191e24baba44b4a0cd9");
   }
 
   @Test
-  void threeOfFiveOfTheCurrentDerivation() {
+  void currentDerivationMatchesThreeOfFiveVector() {
     holds(KEY_FROM_1, SpikeShareSet.current(KEY_FROM_1, 3, 5),
         C1 + "27e2a04464f4e73b9131548b6dffbe47ae49ec7a7562c5a157e6a30f9f1ceb69",
         "d7060f775f1f687b1cfc95871d87713c8d221022b18839e5568d203073e11d52",
@@ -36,7 +36,7 @@ class SpikeVectorsTest {
   }
 
   @Test
-  void twoOfThreeOfTheLegacyDerivation() {
+  void legacyDerivationMatchesTwoOfThreeVector() {
     holds(KEY_FROM_1, SpikeShareSet.legacy(KEY_FROM_1, 2, 3),
         "ef44ce6747d94f86719db2c26a39a9f375548e1f4993bfb73d941b60c8869c9f",
         "f046d16b4cdf568e7aa7bdce7747b9038666a1335ea9d6cf56ae367ce5a4bbbf",
@@ -45,7 +45,7 @@ class SpikeVectorsTest {
   }
 
   @Test
-  void twoOfThreeOfAKeyThatBeginsWithZero() {
+  void keyWithLeadingZeroMatchesVector() {
     byte[] c1 = SpikeShareSet.sha256(KEY_FROM_0);
     holds(KEY_FROM_0, SpikeShareSet.current(KEY_FROM_0, 2, 3), HexFormat.of().formatHex(c1),
         "630ecf2c6ac9396d991b5e53c7bf695f0423b6af8742c8dfc3dad27337f42efc",
@@ -54,7 +54,7 @@ class SpikeVectorsTest {
   }
 
   @Test
-  void theRecoveryFileReadsAndPrintsAsSpikes() {
+  void recoveryFileFormatMatchesSpike() {
     String file = "spike:1:" + SHARE_1;
     try (var shard = ShardText.parse((file + "\n").getBytes(StandardCharsets.US_ASCII))) {
       assertThat(shard.index()).isEqualTo(1);
@@ -63,7 +63,7 @@ class SpikeVectorsTest {
     }
   }
 
-  /** Both directions, and every pair or triple of shares. */
+  /** Checks the shares, and that every threshold-sized subset recovers the key. */
   private static void holds(byte[] key, ShareSet shareSet, String coefficients, String... expected) {
     try (shareSet; var secret = SecretBytes.copyOf(key)) {
       assertThat(shareSet.coefficients().copy()).isEqualTo(hex(coefficients));

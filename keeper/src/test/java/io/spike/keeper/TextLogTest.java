@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class TextLogTest {
 
   @Test
-  void loggedInputCannotForgeAnEventOrControlATerminal() throws Exception {
+  void escapesNewlinesAndControlCharacters() throws Exception {
     LoggerContext context = new LoggerContext();
     JoranConfigurator configurator = new JoranConfigurator();
     configurator.setContext(context);

@@ -26,10 +26,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
-/** Just enough of a Nexus to bootstrap: it adopts, once, the key from the Keepers that a verify call opens under. */
+/** A minimal Nexus for bootstrap tests. It adopts the first key from the Keepers that decrypts a verify request. */
 final class VerifyingNexus implements AutoCloseable {
 
-  /** How verify is answered. */
+  /** How it responds to a verify request. */
   enum Mood {
     HONEST, LATER, WRONG_HASH, OVERTAKEN
   }
