@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class ChildMainTest {
 
-  /** What {@link ChildMain} runs here. */
+  /** The main class that {@link ChildMain} runs. */
   static final class Runs {
 
     private Runs() {}
@@ -21,7 +21,7 @@ final class ChildMainTest {
   }
 
   @Test
-  void aProcessOutlivesCtrlCUntilItsParentIsGone() throws Exception {
+  void childIgnoresSignalsAndExitsWithParent() throws Exception {
     Process child = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), ChildMain.class.getName(), Runs.class.getName()).start();
     try (BufferedReader out = child.inputReader()) {

@@ -16,7 +16,7 @@ class CliReferenceTest {
   private static final Path PAGE = Path.of("../docs/cli.md");
 
   @Test
-  void theReferenceIsUpToDate() throws IOException {
+  void referenceIsUpToDate() throws IOException {
     String generated = CliReference.of(CommandTree.whole());
     if (System.getProperty("spike.regenerate") != null)
       Files.writeString(PAGE, generated);

@@ -22,7 +22,7 @@ final class ControlServerTest {
   private Path directory;
 
   @Test
-  void wordsComeThroughBothWays() throws Exception {
+  void requestAndResponseRoundTrip() throws Exception {
     try (ControlServer _ = ControlServer.start(socket(), (words, _) -> List.of(words, List.of("", "b c")))) {
       assertThat(ControlClient.ask(cluster(), "one", "two words"))
           .containsExactly(List.of("one", "two words"), List.of("", "b c"));
@@ -30,7 +30,7 @@ final class ControlServerTest {
   }
 
   @Test
-  void aRefusalIsOneSentence() throws Exception {
+  void handlerErrorReachesClient() throws Exception {
     try (ControlServer _ = ControlServer.start(socket(), (words, _) -> {
       throw new DevException("unknown process '" + words.getFirst() + "'");
     })) {
@@ -40,7 +40,7 @@ final class ControlServerTest {
   }
 
   @Test
-  void whatIsGivenForTheLengthOfACallIsTakenBackWhenTheAskerGoes() throws Exception {
+  void cleanupRunsWhenClientDisconnects() throws Exception {
     CountDownLatch takenBack = new CountDownLatch(1);
     try (ControlServer _ = ControlServer.start(socket(), (_, call) -> {
       call.onHangUp(takenBack::countDown);
@@ -55,13 +55,13 @@ final class ControlServerTest {
   }
 
   @Test
-  void aClusterThatDoesNotRunIsNamedByItsDirectory() {
+  void errorNamesDirectoryWithoutRunningCluster() {
     assertThatThrownBy(() -> ControlClient.running(directory)).isInstanceOf(DevException.class)
         .hasMessage("no development cluster is running in " + directory + "; start one with 'spike dev'");
   }
 
   @Test
-  void theFileFindsTheClusterFromBelowItsDirectory() throws Exception {
+  void findsRunningClusterFromSubdirectory() throws Exception {
     Path data = Files.createDirectory(directory.resolve(DevFile.DEFAULT_DIRECTORY));
     Path below = Files.createDirectories(directory.resolve("a").resolve("b"));
     cluster().write(data.resolve(DevFile.NAME));
@@ -72,7 +72,7 @@ final class ControlServerTest {
   }
 
   @Test
-  void theFileAndSocketOfAKilledClusterFindNoneThoughItsProcessIdIsInUseAgain() throws Exception {
+  void ignoresKilledClusterDespiteReusedPid() throws Exception {
     Path data = Files.createDirectory(directory.resolve(DevFile.DEFAULT_DIRECTORY));
     cluster().write(data.resolve(DevFile.NAME));
     try (ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -83,13 +83,13 @@ final class ControlServerTest {
   }
 
   @Test
-  void aClusterOfSomebodyElseIsNamedAndNotUsed() throws Exception {
+  void rejectsClusterOfAnotherUser() throws Exception {
     Path data = Files.createDirectory(directory.resolve(DevFile.DEFAULT_DIRECTORY));
     Path file = data.resolve(DevFile.NAME);
     cluster().write(file);
     int owner = (int) Files.getAttribute(file, "unix:uid");
     if (owner == 0) {
-      // What is root's is everybody's, but root can give it away.
+      // Files owned by root are trusted by all users, so change the owner.
       Files.setAttribute(file, "unix:uid", 4321);
     }
     try (ControlServer _ = ControlServer.start(socket(), (_, _) -> List.of())) {
@@ -100,7 +100,7 @@ final class ControlServerTest {
   }
 
   @Test
-  void aDamagedFileIsRefusedByTheNameOfItsField() throws Exception {
+  void damagedDevFileErrorNamesField() throws Exception {
     Path file = Files.writeString(directory.resolve(DevFile.NAME), "{\"pid\":1}");
     assertThatThrownBy(() -> DevFile.read(file)).hasMessageContaining(file + " is not a valid dev.json")
         .hasMessageContaining("'socket'");

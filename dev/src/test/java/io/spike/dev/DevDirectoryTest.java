@@ -15,7 +15,7 @@ final class DevDirectoryTest {
   private Path parent;
 
   @Test
-  void aDirectoryOfSomethingElseIsRefusedAndLeftAlone() throws Exception {
+  void unrelatedDirectoryIsRejectedAndUnchanged() throws Exception {
     Path theirs = Files.createDirectory(parent.resolve("theirs"));
     Path file = Files.writeString(theirs.resolve("important"), "x");
     for (boolean fresh : new boolean[]{false, true}) {
@@ -26,20 +26,20 @@ final class DevDirectoryTest {
   }
 
   @Test
-  void aFileIsRefused() throws Exception {
+  void regularFileIsRejected() throws Exception {
     Path file = Files.writeString(parent.resolve("file"), "x");
     assertThatThrownBy(() -> DevDirectory.open(file, false)).hasMessage(file + " is not a directory");
   }
 
   @Test
-  void onlyTheOwnerCanEnter() throws Exception {
+  void newDirectoryIsOwnerOnly() throws Exception {
     try (DevDirectory directory = DevDirectory.open(parent.resolve("new"), false)) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.root()))).isEqualTo("rwx------");
     }
   }
 
   @Test
-  void freshForgetsAnEarlierCluster() throws Exception {
+  void freshDeletesPreviousCluster() throws Exception {
     Path root = parent.resolve("used");
     try (DevDirectory directory = DevDirectory.open(root, false)) {
       Files.writeString(root.resolve(Layout.FILE), "");
@@ -56,17 +56,17 @@ final class DevDirectoryTest {
   }
 
   @Test
-  void aDirectoryHasOneClusterAtATime() throws Exception {
+  void openDirectoryIsLocked() throws Exception {
     Path root = parent.resolve("busy");
     try (DevDirectory _ = DevDirectory.open(root, false)) {
-      // Within one JVM the second lock is refused by an exception of its own.
+      // Within one JVM, the JDK itself rejects the second lock.
       assertThatThrownBy(() -> DevDirectory.open(root, false))
           .isInstanceOf(java.nio.channels.OverlappingFileLockException.class);
     }
   }
 
   @Test
-  void socketsOfALongPathLieElsewhereAndAreRemoved() throws Exception {
+  void longPathUsesTemporarySocketDirectory() throws Exception {
     Path socket;
     try (DevDirectory directory = DevDirectory.open(parent.resolve("x".repeat(100)), false)) {
       socket = directory.socket("control.sock");

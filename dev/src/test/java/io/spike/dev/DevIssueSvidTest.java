@@ -88,7 +88,7 @@ class DevIssueSvidTest {
   }
 
   @Test
-  void writesFilesThatLoadAsAnIdentityAndReplacesThemOnTheNextRun() throws Exception {
+  void writesLoadableSvidAndReplacesPreviousOne() throws Exception {
     assertThat(issue(Map.of("--spiffe-id", "spiffe://example.org/other"))).isZero();
     assertThat(issue(Map.of("--ttl", "48h"), "--dns-name", "nexus.spike.svc", "--dns-name", "*.nexus.spike.svc"))
         .isZero();

@@ -34,13 +34,13 @@ class DevMainTest {
       ps -f xml      | invalid format 'xml'
       stop           | 'spike dev stop' expects NAME, but got 0 arguments.
       """)
-  void aMistakeIsNamedInOneSentence(String line, String message) {
+  void invalidArgumentsGiveOneLineError(String line, String message) {
     assertThat(run(line.split(" "))).isEqualTo(1);
     assertThat(err.toString()).startsWith("Error: ").containsIgnoringCase(message).hasLineCount(1);
   }
 
   @Test
-  void theDirectoryStandsBeforeTheCommandOrBehindIt(@TempDir Path directory) {
+  void dataFlagWorksBeforeAndAfterSubcommand(@TempDir Path directory) {
     assertThat(run("--data", directory.toString(), "stop", "nexus-1")).isEqualTo(2);
     assertThat(run("stop", "nexus-1", "--data=" + directory)).isEqualTo(2);
     assertThat(err.toString().lines()).hasSize(2)
@@ -48,7 +48,7 @@ class DevMainTest {
   }
 
   @Test
-  void helpNamesCommandsFlagsAndDefaults() {
+  void helpListsCommandsFlagsAndDefaults() {
     assertThat(run("-h")).isZero();
     assertThat(out.toString()).contains("Usage: spike dev <command> [flags]", "Kill a process", "--svid-ttl SECONDS",
         "(default: 3600)");

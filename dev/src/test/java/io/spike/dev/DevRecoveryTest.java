@@ -61,7 +61,7 @@ final class DevRecoveryTest {
   }
 
   @Test
-  void theFileFollowsARotationAndRemembersAKeeperThatIsDown() throws Exception {
+  void refreshFollowsRotationAndKeepsUnreachableShard() throws Exception {
     shareSet(OLD, 1, 2, 3);
     assertThat(recovery.refresh()).isTrue();
     assertThat(lines()).containsExactly(line(1, OLD), line(2, OLD), line(3, OLD));
@@ -72,7 +72,7 @@ final class DevRecoveryTest {
   }
 
   @Test
-  void tooFewKeepersToOpenTheClusterChangeNothing() throws Exception {
+  void refreshBelowThresholdChangesNothing() throws Exception {
     shareSet(OLD, 1, 2, 3);
     recovery.refresh();
     shareSet(NEW, 1);
@@ -83,7 +83,7 @@ final class DevRecoveryTest {
   }
 
   @Test
-  void beforeAnEndAFileIsRefreshedAndNoneIsMadeOfABootstrapThatMayHaveFailed() throws Exception {
+  void refreshBeforeStopUpdatesOnlyExistingFile() throws Exception {
     shareSet(OLD, 1, 2, 3);
     recovery.refreshBeforeAnEnd();
     assertThat(recovery.exists()).isFalse();
@@ -93,7 +93,7 @@ final class DevRecoveryTest {
     assertThat(lines()).containsExactly(line(1, NEW), line(2, NEW), line(3, NEW));
   }
 
-  /** Gives some Keepers a shard of a root epoch, all bytes of which are its number. */
+  /** Sends these Keepers a shard for the root epoch. Every byte of the shard is the epoch number. */
   private void shareSet(int epoch, int... indexes) throws Exception {
     List<URI> addresses = layout.keepers().stream().map(keeper -> URI.create(keeper.address())).toList();
     byte[] bytes = new byte[32];

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process that holds keys does not run with an agent that the environment loads, unless that is wanted. */
+/** A process that holds keys rejects a Java agent from the environment, unless agents are explicitly allowed. */
 class ForeignAgentsTest {
 
   /** An agent that does nothing. */
@@ -29,7 +29,7 @@ class ForeignAgentsTest {
 
     /** Called by the JVM before main. */
     public static void premain(String arguments) {
-      // its presence is what counts
+      // Only its presence matters.
     }
   }
 
@@ -38,7 +38,7 @@ class ForeignAgentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nexus", "keeper", "bootstrap", "dev --port 1024 --data data"})
-  void whoeverHoldsKeysRefusesAnAgentOfTheEnvironment(String command) throws Exception {
+  void keyHoldingProcessesRejectAgentFromEnvironment(String command) throws Exception {
     assertThat(said(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent() + "=token=canary"), command)).containsOnlyOnce(
         "JAVA_TOOL_OPTIONS loads an external agent into a process that holds keys (" + agent()
             + "); remove the option, or set"
@@ -47,15 +47,15 @@ class ForeignAgentsTest {
   }
 
   @Test
-  void anAgentInAFileOfOptionsIsSeenToo() throws Exception {
+  void agentInOptionsFileIsRejected() throws Exception {
     Path options = Files.writeString(directory.resolve("options"), agent());
     assertThat(said(List.of(), Map.of("JDK_JAVA_OPTIONS", "@" + options), "keeper"))
         .contains("JDK_JAVA_OPTIONS loads an external agent");
   }
 
-  /** It then goes as far as the Workload API, which is none. */
+  /** Startup then continues until it fails on the missing Workload API. */
   @Test
-  void anAgentThatIsWantedIsLetIn() throws Exception {
+  void explicitlyAllowedAgentIsAccepted() throws Exception {
     assertThat(said(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent(), "SPIKE_ALLOW_AGENTS", "true"), "keeper"))
         .contains("no Workload API").doesNotContain("external agent");
     assertThat(said(List.of(agent()), Map.of("JAVA_TOOL_OPTIONS", "-Dany=thing"), "keeper"))

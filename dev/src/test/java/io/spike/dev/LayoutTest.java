@@ -18,7 +18,7 @@ final class LayoutTest {
   private Path directory;
 
   @Test
-  void noPortIsGivenTwice() throws Exception {
+  void assignsDistinctPorts() throws Exception {
     try (Ports ports = new Ports()) {
       Layout layout = Layout.choose(Layout.FIRST_PORT, 9, 9, ports);
       IntStream all = IntStream.concat(layout.keepers().stream().mapToInt(Layout.Keeper::port), layout.nodes().stream()
@@ -28,21 +28,21 @@ final class LayoutTest {
   }
 
   @Test
-  void aPortThatIsTakenIsSteppedOver() throws Exception {
+  void skipsPortInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); Ports ports = new Ports()) {
       assertThat(ports.next(taken.getLocalPort())).isGreaterThan(taken.getLocalPort());
     }
   }
 
   @Test
-  void aPortThatAnotherClusterHasChosenAndDoesNotListenOnYetIsSteppedOver() throws Exception {
+  void skipsPortReservedByAnotherCluster() throws Exception {
     try (ServerSocket chosen = new ServerSocket(0, 1, Ports.SIGN); Ports ports = new Ports()) {
       assertThat(ports.next(chosen.getLocalPort())).isGreaterThan(chosen.getLocalPort());
     }
   }
 
   @Test
-  void aStoredLayoutComesBackAsItWas() throws Exception {
+  void storeAndLoadRoundTrip() throws Exception {
     try (Ports ports = new Ports()) {
       Layout layout = Layout.choose(Layout.FIRST_PORT, 3, 5, ports);
       layout.store(directory);
@@ -52,7 +52,7 @@ final class LayoutTest {
   }
 
   @Test
-  void aStoredLayoutIsReplacedAndNotWrittenOver() throws Exception {
+  void storeReplacesFileAtomically() throws Exception {
     Layout one = new Layout(new java.util.UUID(0, 1), java.util.List.of(), java.util.List.of());
     one.store(directory);
     try (java.io.BufferedReader before = Files.newBufferedReader(directory.resolve(Layout.FILE))) {
@@ -63,7 +63,7 @@ final class LayoutTest {
   }
 
   @Test
-  void aPortThatAnotherProcessTookMeanwhileIsNamedWithItsOwner() throws Exception {
+  void claimErrorNamesPortAndProcess() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); Ports ports = new Ports()) {
       Layout layout = new Layout(java.util.UUID.randomUUID(), java.util.List.of(),
           java.util.List.of(new Layout.Keeper("keeper-1", taken.getLocalPort())));
@@ -73,7 +73,7 @@ final class LayoutTest {
   }
 
   @Test
-  void aProcessClaimsItsOwnPortsAlone() throws Exception {
+  void processClaimsOnlyItsOwnPorts() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); Ports ports = new Ports()) {
       Layout layout = new Layout(java.util.UUID.randomUUID(),
           java.util.List.of(new Layout.Nexus("nexus-1", 0, 0, taken.getLocalPort()),
@@ -87,7 +87,7 @@ final class LayoutTest {
   }
 
   @Test
-  void aDamagedLayoutIsRefusedByTheNameOfItsField() throws Exception {
+  void damagedLayoutErrorNamesField() throws Exception {
     Files.writeString(directory.resolve(Layout.FILE),
         "format=1\nkeepers=1\nkeeper-1=8443\nnodes=1\nnexus-1=8553 8554\n");
     assertThatThrownBy(() -> Layout.load(directory)).isInstanceOf(DevException.class)
@@ -95,7 +95,7 @@ final class LayoutTest {
   }
 
   @Test
-  void membersAndKeepersAreNamedAsTheServersReadThem() {
+  void formatsMembersAndKeepersAsServerSettings() {
     Layout layout = new Layout(new java.util.UUID(0, 1),
         Stream.of(1, 2).map(i -> new Layout.Nexus("nexus-" + i, 8000 + i, 8100 + i, 8200 + i)).toList(),
         Stream.of(1, 2).map(i -> new Layout.Keeper("keeper-" + i, 8300 + i)).toList());

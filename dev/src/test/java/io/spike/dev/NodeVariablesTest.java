@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeVariablesTest {
 
   @Test
-  void aVariableForOneNodeOverridesTheCommonOneThereAndNowhereElse() throws DevException {
+  void nodeVariableOverridesOnlyThatNode() throws DevException {
     NodeVariables variables = new NodeVariables(Map.of("A", "all", "nexus-1:A", "one", "nexus-10:B", "ten"));
     variables.requireNodes(10);
     assertThat(variables.of("nexus-1", true)).isEqualTo(Map.of("A", "one"));
@@ -28,7 +28,7 @@ class NodeVariablesTest {
   }
 
   @Test
-  void aConsoleVariableAppliesToTheNodeThatServesTheConsoleUnlessItNamesAnother() {
+  void consoleVariableDefaultsToConsoleNode() {
     String name = "SPIKE_NEXUS_CONSOLE_URL";
     NodeVariables variables = new NodeVariables(Map.of(name, "common", "nexus-3:" + name, "third"));
     assertThat(variables.of("nexus-1", true)).isEqualTo(Map.of(name, "common"));
@@ -37,7 +37,7 @@ class NodeVariablesTest {
   }
 
   @Test
-  void anUnknownNodeOrAMissingNameIsRefused() {
+  void rejectsUnknownNodeOrMissingName() {
     for (String name : List.of("nexus-3:A", "keeper-1:A", ":A")) {
       assertThatThrownBy(() -> new NodeVariables(Map.of(name, "x")).requireNodes(2))
           .hasMessage("--set " + name + " names an unknown node; use nexus-1, nexus-2");
@@ -47,7 +47,7 @@ class NodeVariablesTest {
   }
 
   @Test
-  void onePortForSeveralNodesIsRefused() {
+  void rejectsSamePortForSeveralNodes() {
     for (String name : List.of("SPIKE_NEXUS_TLS_PORT", "SPIKE_NEXUS_HEALTH_PORT", "SPIKE_NEXUS_VAULT_PORT")) {
       for (String port : List.of("8200", ":8200", "127.0.0.1:8200")) {
         NodeVariables common = new NodeVariables(Map.of(name, port));
@@ -62,7 +62,7 @@ class NodeVariablesTest {
   }
 
   @Test
-  void anUnknownNodeIsRefusedBeforeFreshDeletesTheCluster(@TempDir Path data) throws IOException {
+  void unknownNodeIsRejectedBeforeFreshDeletesData(@TempDir Path data) throws IOException {
     Path layout = Files.writeString(data.resolve(Layout.FILE), "kept");
     DevCluster.Settings settings = new DevCluster.Settings(data, Layout.FIRST_PORT, 0, 0, 0, true, false,
         TrustRoot.parseList("--trust-root", "spike.ist", "spike.ist").getFirst(), Duration.ofHours(1), 512,

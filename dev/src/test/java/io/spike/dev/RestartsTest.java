@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With real processes, and a clock and timers of the test. */
+/** Uses real processes with a fake clock and timer. */
 final class RestartsTest {
 
   private static final int ENDED_ITSELF = 75;
@@ -33,13 +33,13 @@ final class RestartsTest {
     due.add(task);
   }, nanos::get, told::add);
 
-  /** Ends at once for as long as the file that it is told of is there, and else waits to be ended. */
+  /** Crashes if the file named by SPIKE_TEST_BROKEN exists; otherwise runs until it is killed. */
   static final class Program {
     private Program() {}
 
     public static void main(String[] arguments) throws InterruptedException {
       if (Files.exists(Path.of(System.getenv("SPIKE_TEST_BROKEN")))) {
-        System.err.println("the last word");
+        System.err.println("fatal error");
         Runtime.getRuntime().halt(ENDED_ITSELF);
       }
       Thread.sleep(Long.MAX_VALUE);
@@ -47,7 +47,7 @@ final class RestartsTest {
   }
 
   @BeforeEach
-  void breakIt() throws Exception {
+  void makeProgramCrash() throws Exception {
     Files.createFile(directory.resolve("broken"));
   }
 
@@ -73,12 +73,12 @@ final class RestartsTest {
 
   private Runnable next() throws InterruptedException {
     Runnable task = due.poll(60, TimeUnit.SECONDS);
-    assertThat(task).as("a start that is to come").isNotNull();
+    assertThat(task).as("scheduled restart").isNotNull();
     return task;
   }
 
   @Test
-  void whatEndsByItselfIsStartedAgainAfterPausesThatGrowUntilItRunsWell() throws Exception {
+  void crashedProcessRestartsWithBackoff() throws Exception {
     Child child = child();
     child.start();
     next().run();
@@ -86,13 +86,13 @@ final class RestartsTest {
     Runnable third = next();
     assertThat(pauses).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(4));
     assertThat(told).hasSize(3).first().isEqualTo("nexus-2 exited unexpectedly with status 75; restarting in 1 s; "
-        + directory.resolve("log") + " ends with: the last word");
+        + directory.resolve("log") + " ends with: fatal error");
 
     third.run();
     next();
     nanos.addAndGet(Duration.ofMinutes(3).toNanos());
     restarts.ended(child, ENDED_ITSELF);
-    assertThat(pauses).as("it had run for long").last().isEqualTo(Duration.ofSeconds(1));
+    assertThat(pauses).as("backoff resets after a long run").last().isEqualTo(Duration.ofSeconds(1));
 
     Files.delete(directory.resolve("broken"));
     next().run();
@@ -101,7 +101,7 @@ final class RestartsTest {
   }
 
   @Test
-  void whoeverIsStoppedOrKilledMeanwhileStaysSo() throws Exception {
+  void stoppedOrKilledProcessIsNotRestarted() throws Exception {
     Child child = child();
     child.start();
     Runnable again = next();

@@ -19,17 +19,17 @@ final class SleepWatchTest {
   }
 
   @Test
-  void timeThatTimersDidNotCountWasSlept() {
+  void wallClockJumpCountsAsSleep() {
     pass(Duration.ofSeconds(5), Duration.ofSeconds(5));
     assertThat(watch.hasSlept()).isFalse();
     pass(Duration.ofHours(8), Duration.ofSeconds(3));
     assertThat(watch.hasSlept()).isTrue();
     pass(Duration.ofSeconds(5), Duration.ofSeconds(5));
-    assertThat(watch.hasSlept()).as("told once").isFalse();
+    assertThat(watch.hasSlept()).as("reported only once").isFalse();
   }
 
   @Test
-  void aProcessThatWasOnlyStoppedFindsItsTimersDue() {
+  void pausedProcessDoesNotCountAsSleep() {
     pass(Duration.ofMinutes(3), Duration.ofMinutes(3));
     assertThat(watch.hasSlept()).isFalse();
   }
