@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChartSettingsIT {
 
   @Test
-  void acceptsTheVariablesThatTheHelmChartSets(@TempDir Path directory) throws Exception {
+  void acceptsVariablesFromHelmChart(@TempDir Path directory) throws Exception {
     Path errors = directory.resolve("errors.txt");
     ProcessBuilder command = new ProcessBuilder("helm", "template", "store", "../deploy/helm/spike", "--show-only",
         "templates/sync.yaml", "--set", "image.repository=spike,sync.enabled=true,sync.cluster=prod,sync.rollout=true",

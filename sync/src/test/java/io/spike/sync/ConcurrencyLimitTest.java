@@ -33,7 +33,7 @@ class ConcurrencyLimitTest {
   }
 
   @Test
-  void the_backlog_of_one_tenant_does_not_precede_other_tenants() throws Exception {
+  void tenantBacklogDoesNotDelayOtherTenants() throws Exception {
     Semaphore first = new Semaphore(0);
     Semaphore rest = new Semaphore(0);
     submit("a", first);

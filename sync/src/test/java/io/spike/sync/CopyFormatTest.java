@@ -28,7 +28,7 @@ class CopyFormatTest {
   }
 
   @Test
-  void only_allowed_metadata_is_copied_and_the_rest_is_removed() {
+  void copiesOnlyAllowedMetadata() {
     Map<String, String> entries = Map.of("app", "a", "apple", "a", "app.kubernetes.io/name", "a", "owner", "helm");
     SecretInfo source = source(entries, entries);
     Target target = new Target("web", "db");
@@ -44,13 +44,13 @@ class CopyFormatTest {
   }
 
   @Test
-  void a_helm_release_record_is_rejected() {
+  void rejectsHelmReleaseRecord() {
     assertThatThrownBy(() -> CopyFormat.type(source(Map.of(), Map.of("spike.ist/secret-type", "helm.sh/release.v1"))))
         .hasMessageContaining("helm.sh/release.v1 is not allowed");
   }
 
   @Test
-  void a_message_quotes_only_one_short_line_of_an_annotation() {
+  void errorQuotesOnlyShortAnnotationExcerpt() {
     String text = "a\nb".repeat(10_000);
     assertThatThrownBy(() -> data(text, "{}")).message().hasSizeLessThan(400).doesNotContain("\n");
     assertThatThrownBy(
@@ -59,20 +59,20 @@ class CopyFormatTest {
   }
 
   @Test
-  void wrapped_base64_is_accepted() {
+  void acceptsWrappedBase64() {
     assertThat(data("a, b", "{\"a\":\"AP\\n8=\\n\",\"b\":\"\",\"c\":\"ä\"}"))
         .isEqualTo(Map.of("a", "AP8=", "b", "", "c", "w6Q="));
   }
 
   @Test
-  void a_wrong_list_of_base64_keys_is_rejected_without_quoting_a_value() {
+  void rejectsInvalidBase64KeysWithoutQuotingValues() {
     assertThatThrownBy(() -> data("a", "{\"a\":\"hunter!\"}")).hasMessageContaining("is not base64")
         .hasMessageNotContaining("hunter").hasNoCause();
     assertThatThrownBy(() -> data("typo", "{\"a\":\"AP8=\"}")).hasMessageContaining("does not have: typo");
   }
 
   @Test
-  void long_lease_names_give_valid_and_distinct_owner_labels() {
+  void longLeaseNamesGiveValidDistinctOwnerLabels() {
     Map<String, String> labels = new CopyFormat("spike", "a".repeat(100), ALL).ownerLabels();
     assertThat(labels.values()).allMatch(KubernetesNames::isLabelValue);
     assertThat(labels).isNotEqualTo(new CopyFormat("spike", "a".repeat(101), ALL).ownerLabels());

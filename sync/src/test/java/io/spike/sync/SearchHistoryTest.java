@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class SearchHistoryTest {
 
   @Test
-  void a_secret_changes_only_when_one_of_its_sources_does() {
+  void reportsOnlySecretsWithChangedSources() {
     String own = "tenants/acme/clusters/prod/namespaces/web/secrets/db";
     String global = "tenants/acme/clusters/prod/global_secrets/db";
     Target web = new Target("web", "db");

@@ -88,7 +88,7 @@ class SyncIT {
   }
 
   @Test
-  void a_copy_follows_its_source_and_keeps_what_others_add() throws Exception {
+  void copyFollowsSourceAndKeepsForeignMetadata() throws Exception {
     String path = path("acme", "web", "db");
     put(path, "{\"key\":\"hunter1\",\"port\":5432,\"blob\":\"AP8=\"}", attributes(
         Map.of("app", "shop", "old", "x", "spike.ist/owner", "other", "app.kubernetes.io/managed-by", "Helm"),
@@ -118,7 +118,7 @@ class SyncIT {
   }
 
   @Test
-  void a_namespace_gets_its_own_secret_or_else_the_global_one_and_only_from_its_tenant() throws Exception {
+  void namespaceSecretOverridesGlobalWithinTenant() throws Exception {
     put(path("forbidden", "web", "shared"), "hunter-foreign");
     put(path("acme", "", "shared"), "hunter-global");
     awaitValue("web", "shared", "hunter-global");
@@ -135,7 +135,7 @@ class SyncIT {
   }
 
   @Test
-  void a_copy_whose_source_is_unknown_to_the_store_is_neither_deleted_nor_replaced() {
+  void copyWithUnknownSourceIsKept() {
     Secret own = create("web", "lost", "spike.spike-sync", path("acme", "web", "lost"));
     Secret global = create("web", "lost-global", "spike.spike-sync", path("acme", "", "lost-global"));
     put(path("acme", "", "lost"), "hunter-global");
@@ -150,7 +150,7 @@ class SyncIT {
   }
 
   @Test
-  void a_copy_from_another_tenant_is_not_overwritten() {
+  void copyFromAnotherTenantIsNotOverwritten() {
     Secret previous = create("web", "rebound", "spike.spike-sync", path("previous", "web", "rebound"));
     put(path("acme", "web", "rebound"), "hunter1");
     awaitEvent("web", "rebound", "SourceNotBound", "no longer updated");
@@ -162,7 +162,7 @@ class SyncIT {
   }
 
   @Test
-  void an_invalid_secret_does_not_keep_the_copy_of_a_deleted_global_secret() {
+  void deletedGlobalCopyIsRemovedDespiteInvalidOverride() {
     put(path("acme", "", "shadowed"), "hunter-global");
     awaitValue("web", "shadowed", "hunter-global");
     put(path("acme", "web", "shadowed"), json("hunter-own"), ofType("helm.sh/release.v1"));
@@ -175,7 +175,7 @@ class SyncIT {
   }
 
   @Test
-  void a_workload_that_cannot_be_patched_neither_blocks_nor_repeats_other_restarts() {
+  void failedRestartNeitherBlocksNorRepeatsOthers() {
     List<String> secrets = List.of("short", "long".repeat(60));
     assertThat(secrets).map(Rollouts::annotation).allMatch(KubernetesNames::isLabelKey);
     List<HasMetadata> workloads = List.of(workload("unknown", "Deployment", "a", "short", true),
@@ -199,7 +199,7 @@ class SyncIT {
   }
 
   @Test
-  void a_namespace_that_is_created_later_is_filled() throws Exception {
+  void namespaceCreatedLaterGetsCopies() throws Exception {
     put(path("acme", "late", "db"), "hunter1");
     awaitFailing("late", "KubernetesError");
     lab.createNamespace("late");
@@ -208,7 +208,7 @@ class SyncIT {
   }
 
   @Test
-  void a_new_type_recreates_the_copy_unless_it_is_invalid_or_forbidden() throws Exception {
+  void typeChangeRecreatesCopyUnlessInvalidOrForbidden() throws Exception {
     String path = path("acme", "web", "typed");
     put(path, "hunter1");
     String uid = awaitValue("web", "typed", "hunter1").getMetadata().getUid();
@@ -226,7 +226,7 @@ class SyncIT {
   }
 
   @Test
-  void a_secret_of_another_owner_is_never_changed() throws Exception {
+  void secretOfAnotherOwnerIsNeverChanged() throws Exception {
     Secret foreign = create("web", "taken", "spike.other-release", path("acme", "web", "taken"));
     put(path("acme", "web", "taken"), "hunter1");
     awaitEvent("web", "taken", "NameConflict", "not owned");
@@ -237,7 +237,7 @@ class SyncIT {
   }
 
   @Test
-  void a_delete_fails_if_the_secret_has_changed_since_it_was_read() {
+  void deleteFailsIfSecretChangedSinceRead() {
     Secret read = create("web", "raced", "nobody", "");
     patch("web", "raced", "{\"stringData\":{\"key\":\"newer\"}}");
     Copies copies = new Copies(lab.kubernetes, new SyncMetrics(Instant::now));
@@ -248,7 +248,7 @@ class SyncIT {
   }
 
   @Test
-  void a_copy_exists_only_while_its_source_is_valid() {
+  void copyExistsOnlyWhileSourceIsValid() {
     String path = path("acme", "web", "timed");
     Instant start = Instant.now().plusSeconds(1);
     put(path, json("hunter1"), new SecretAttributes(SecretType.KUBERNETES, "", Map.of(), Map.of(), start, null));
@@ -261,7 +261,7 @@ class SyncIT {
   }
 
   @Test
-  void unavailable_tenants_keep_their_copies_and_do_not_stall_others() throws Exception {
+  void unavailableTenantsKeepCopiesWithoutStallingOthers() throws Exception {
     List<String> unavailable = TENANTS.subList(1, TENANTS.size());
     unavailable.forEach(tenant -> awaitValue(tenant, "initial", "hunter0"));
     lab.spike.tenants().suspend("suspended");
@@ -289,7 +289,7 @@ class SyncIT {
   }
 
   @Test
-  void workloads_that_opt_in_restart_only_when_the_data_changes() {
+  void optedInWorkloadsRestartOnlyOnDataChange() {
     String path = path("acme", "web", "mounted");
     put(path, "hunter1");
     awaitSettled("web", "mounted", "hunter1");
@@ -311,7 +311,7 @@ class SyncIT {
 
   @Test
   @Order(LAST - 3)
-  void a_standby_takes_over_and_reads_only_what_has_changed() throws Exception {
+  void standbyTakesOverAndReadsOnlyChanges() throws Exception {
     for (String name : List.of("unchanged", "edited", "shrunk", "deleted")) {
       put(path("acme", "web", name), "hunter1");
       awaitSettled("web", name, "hunter1");
@@ -348,7 +348,7 @@ class SyncIT {
 
   @Test
   @Order(LAST - 2)
-  void a_leader_that_loses_the_lease_stands_by_until_it_expires() {
+  void leaderStandsByUntilLostLeaseExpires() {
     Resource<?> lease = lab.kubernetes.leases().inNamespace("spike").withName("spike-sync");
     PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
     lease.patch(merge, "{\"spec\":{\"holderIdentity\":\"other\",\"leaseDurationSeconds\":3600}}");
@@ -362,7 +362,7 @@ class SyncIT {
 
   @Test
   @Order(LAST - 1)
-  void nothing_is_deleted_while_the_store_is_sealed() {
+  void nothingIsDeletedWhileStoreIsSealed() {
     awaitSettled("web", "initial", "hunter0");
     Secret before = secret("web", "initial").require();
     lab.spike.seal();
@@ -372,7 +372,7 @@ class SyncIT {
 
   @Test
   @Order(LAST)
-  void no_value_appears_outside_the_data_of_secrets() throws Exception {
+  void valuesAppearOnlyInSecretData() throws Exception {
     String metadata = lab.kubernetes.secrets().inAnyNamespace().list().getItems().stream().map(Secret::getMetadata)
         .toList().toString();
     assertThat(List.of(lab.logs(), leader.get("/metrics"),

@@ -22,7 +22,7 @@ class SyncSettingsTest {
       "kubeconfig");
 
   @Test
-  void a_path_maps_only_to_namespaces_of_its_tenant_and_cluster() throws Exception {
+  void pathMapsOnlyWithinItsTenantAndCluster() throws Exception {
     Bindings bindings = SyncSettings.parse(List.of(), VALID).bindings();
     assertThat(bindings.targets("tenants/acme/clusters/prod/global_secrets/db"))
         .containsExactly(new Target("shop", "db"), new Target("web", "db"));
@@ -48,7 +48,7 @@ class SyncSettingsTest {
       SPIKE_ADDR                 | http://127.0.0.1    | https
       KUBECONFIG                 | ''                  | run in a pod
       """)
-  void an_invalid_setting_is_named(String variable, String value, String message) {
+  void errorNamesInvalidSetting(String variable, String value, String message) {
     Map<String, String> environment = new HashMap<>(VALID);
     environment.put(variable, value);
     assertThatThrownBy(() -> SyncSettings.parse(List.of(), environment)).isInstanceOf(ConfigException.class)
@@ -56,7 +56,7 @@ class SyncSettingsTest {
   }
 
   @Test
-  void the_manual_lists_every_setting_with_its_flag_and_default() throws Exception {
+  void manualListsEverySetting() throws Exception {
     String manual = Files.readString(Path.of("..", "docs", "configure.md"));
     assertThat(SyncSettings.KNOWN.options()).filteredOn(option -> !ServerSetting.commonAnd().contains(option))
         .isNotEmpty().allSatisfy(option -> assertThat(manual).contains(

@@ -30,7 +30,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void a_blocked_group_delays_no_other_and_its_requests_are_merged() throws Exception {
+  void blockedGroupMergesRequestsWithoutDelayingOthers() throws Exception {
     Semaphore gate = new Semaphore(0);
     try (WorkQueue<String> queue = queue(LONG, key -> {
       gate.acquireUninterruptibly(key.startsWith("a") ? 1 : 0);
@@ -53,7 +53,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void a_failed_key_is_retried_until_it_succeeds() {
+  void failedKeyIsRetriedUntilSuccess() {
     try (WorkQueue<String> queue = queue(Duration.ofMillis(1), _ -> new Result(started.size() < 3, null))) {
       queue.add("a");
       await().until(() -> started.size() == 3 && !queue.isBackingOff("a"));
@@ -61,7 +61,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void a_recheck_or_a_request_ends_a_long_backoff() {
+  void recheckOrRequestEndsBackoff() {
     try (WorkQueue<String> queue = queue(LONG,
         _ -> new Result(true, started.size() == 1 ? Duration.ofMillis(-5) : null))) {
       queue.add("a");
