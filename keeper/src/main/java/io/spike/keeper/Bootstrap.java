@@ -5,7 +5,7 @@ import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.BootstrapException.Kind;
 import io.spike.keeper.NexusProbe.Health;
-import io.spike.keeper.NexusProbe.Verdict;
+import io.spike.keeper.NexusProbe.VerifyResult;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import java.net.URI;
@@ -31,13 +31,13 @@ public final class Bootstrap {
 
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ATTEMPTS = 5;
-  private static final int MAX_FAILED_VERDICTS = 3;
+  private static final int MAX_FAILED_VERIFICATIONS = 3;
   private static final int TEXT_BYTES = 32;
 
   private final SvidSource source;
   private final Roles roles;
   private final Settings settings;
-  private final Pace pace;
+  private final RetryPolicy retryPolicy;
   private final Consumer<String> progress;
   private final SecureRandom random = new SecureRandom();
 
@@ -73,14 +73,14 @@ public final class Bootstrap {
    * Timeouts and backoff.
    *
    * @param perKeeper time limit for all attempts at one Keeper
-   * @param firstPause the initial backoff, which doubles after each attempt at a Keeper or at Nexus
-   * @param longestPause the maximum backoff
+   * @param initialBackoff the initial backoff, which doubles after each attempt at a Keeper or at Nexus
+   * @param maxBackoff the maximum backoff
    */
-  record Pace(Duration perKeeper, Duration firstPause, Duration longestPause) {
-    static final Pace USUAL = new Pace(Duration.ofSeconds(30), Duration.ofMillis(500), Duration.ofSeconds(10));
+  record RetryPolicy(Duration perKeeper, Duration initialBackoff, Duration maxBackoff) {
+    static final RetryPolicy DEFAULT = new RetryPolicy(Duration.ofSeconds(30), Duration.ofMillis(500), Duration.ofSeconds(10));
 
     Duration pause(int attempt) {
-      return Backoff.of(firstPause, longestPause).delay(attempt);
+      return Backoff.of(initialBackoff, maxBackoff).delay(attempt);
     }
   }
 
@@ -91,15 +91,15 @@ public final class Bootstrap {
    * @param progress receives one human-readable line per step
    */
   public Bootstrap(SvidSource source, Roles roles, Settings settings, Consumer<String> progress) {
-    this(source, roles, settings, progress, Pace.USUAL);
+    this(source, roles, settings, progress, RetryPolicy.DEFAULT);
   }
 
-  Bootstrap(SvidSource source, Roles roles, Settings settings, Consumer<String> progress, Pace pace) {
+  Bootstrap(SvidSource source, Roles roles, Settings settings, Consumer<String> progress, RetryPolicy retryPolicy) {
     this.source = source;
     this.roles = roles;
     this.settings = settings;
     this.progress = progress;
-    this.pace = pace;
+    this.retryPolicy = retryPolicy;
   }
 
   /**
@@ -158,7 +158,7 @@ public final class Bootstrap {
       if (attempt == 0) {
         progress.accept("waiting for Nexus at " + settings.nexus);
       }
-      if (!pausedBefore(deadline, attempt)) {
+      if (!backOff(deadline, attempt)) {
         throw new BootstrapException(Kind.UNREACHABLE, "no Nexus node in " + settings.nexus + " responded within "
             + settings.timeout.toSeconds() + " s; nothing was changed");
       }
@@ -180,21 +180,21 @@ public final class Bootstrap {
   }
 
   private void contribute(KeeperClient keepers, Shard shard) throws BootstrapException, InterruptedException {
-    long deadline = System.nanoTime() + pace.perKeeper.toNanos();
+    long deadline = System.nanoTime() + retryPolicy.perKeeper.toNanos();
     for (int attempt = 0;; attempt++) {
       try {
         keepers.contribute(shard.index(), shard.value(), settings.force);
         return;
       } catch (KeeperException e) {
-        boolean again = e.kind() == KeeperException.Kind.UNREACHABLE && attempt + 1 < MAX_ATTEMPTS;
-        if (!again || !pausedBefore(deadline, attempt)) {
-          throw explained(e, shard.index());
+        boolean retryable = e.kind() == KeeperException.Kind.UNREACHABLE && attempt + 1 < MAX_ATTEMPTS;
+        if (!retryable || !backOff(deadline, attempt)) {
+          throw toBootstrapException(e, shard.index());
         }
       }
     }
   }
 
-  private BootstrapException explained(KeeperException failure, int index) {
+  private BootstrapException toBootstrapException(KeeperException failure, int index) {
     if (failure.kind() == KeeperException.Kind.HOLDS_ANOTHER) {
       return new BootstrapException(Kind.CONFLICT, failure.getMessage() + (settings.force
           ? ": the shard came from Nexus, so the cluster already has a root key and --force cannot replace it"
@@ -218,25 +218,25 @@ public final class Bootstrap {
     String last = "";
     for (int attempt = 0;; attempt++) {
       switch (nexus.verify(attempt, nonce, ciphertext)) {
-        case Verdict.Hash(var hash) when hash.equals(expected) -> {
+        case VerifyResult.Hash(var hash) when hash.equals(expected) -> {
           return;
         }
-        case Verdict.Hash _ -> throw new BootstrapException(Kind.WRONG_HASH,
+        case VerifyResult.Hash _ -> throw new BootstrapException(Kind.WRONG_HASH,
             "Nexus returned the wrong verification hash: it does not have this root key");
-        case Verdict.Failed _ -> {
+        case VerifyResult.Failed _ -> {
           last = "Nexus could not decrypt the verification message with its root key";
           failed = nexus.health() == Health.INITIALIZED ? failed + 1 : 0;
         }
-        case Verdict.Later(var why) -> last = why;
+        case VerifyResult.Retry(var reason) -> last = reason;
       }
-      if (failed == MAX_FAILED_VERDICTS) {
+      if (failed == MAX_FAILED_VERIFICATIONS) {
         throw new BootstrapException(Kind.CONFLICT,
             "another bootstrap initialized the cluster with a different root key; the key from this run is not used");
       }
       if (attempt == 0) {
         progress.accept("waiting for Nexus to load the root key");
       }
-      if (!pausedBefore(deadline, attempt)) {
+      if (!backOff(deadline, attempt)) {
         throw new BootstrapException(Kind.UNREACHABLE,
             "no Nexus node confirmed the root key within " + settings.timeout.toSeconds() + " s (" + last
                 + "); the Keepers already hold its shards, so retry with --force");
@@ -245,8 +245,8 @@ public final class Bootstrap {
   }
 
   /** Backs off before the next attempt; false if the deadline leaves no time for it. */
-  private boolean pausedBefore(long deadline, int attempt) throws InterruptedException {
-    var pause = pace.pause(attempt);
+  private boolean backOff(long deadline, int attempt) throws InterruptedException {
+    var pause = retryPolicy.pause(attempt);
     if (System.nanoTime() + pause.toNanos() > deadline) {
       return false;
     }

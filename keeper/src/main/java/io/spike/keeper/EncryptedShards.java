@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class EncryptedShards implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EncryptedShards.class);
-  private static final int LARGEST = 4096;
+  private static final int MAX_OUTPUT_BYTES = 4096;
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final Path program;
@@ -121,7 +121,7 @@ final class EncryptedShards implements AutoCloseable {
         throw new IOException(program + " " + what + " failed with exit status " + process.exitValue());
       }
       // All its output is already in the pipe, which a leftover child process may hold open.
-      return from.readNBytes(Math.min(from.available(), LARGEST));
+      return from.readNBytes(Math.min(from.available(), MAX_OUTPUT_BYTES));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

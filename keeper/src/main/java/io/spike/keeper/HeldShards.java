@@ -23,7 +23,7 @@ final class HeldShards implements AutoCloseable {
   /** Maximum number of shards held. */
   static final int SLOTS = 2;
   /** Placeholder epoch for shards whose contributor named none. */
-  static final int UNNAMED = 0;
+  static final int NO_EPOCH = 0;
   private static final int BYTES = 32;
 
   /** Who contributes. */
@@ -33,13 +33,13 @@ final class HeldShards implements AutoCloseable {
 
   /** The result of a contribution. */
   enum Outcome {
-    TAKEN, REPLACED, UNCHANGED, REFUSED
+    STORED, REPLACED, UNCHANGED, REFUSED
   }
 
   private final TreeMap<Integer, SecretBytes> byEpoch = new TreeMap<>(Integer::compareUnsigned);
   private boolean fromNexus;
   /** The newest root epoch that Nexus has requested. */
-  private int requested = UNNAMED;
+  private int requested = NO_EPOCH;
   /** Whether the shards were loaded from disk and may be outdated: none has been requested or contributed since. */
   private boolean unconfirmed;
 
@@ -47,8 +47,8 @@ final class HeldShards implements AutoCloseable {
    * If the rules allow it, stores a copy of {@code offered} (32 bytes, which the caller wipes) and zeroes the shards of
    * all epochs except these two.
    *
-   * @param epoch epoch of the offered shard, or {@link #UNNAMED}
-   * @param kept the other epoch whose shard is kept, {@link #UNNAMED} for none
+   * @param epoch epoch of the offered shard, or {@link #NO_EPOCH}
+   * @param kept the other epoch whose shard is kept, {@link #NO_EPOCH} for none
    */
   synchronized Outcome contribute(byte[] offered, Contributor contributor, boolean forced, int epoch, int kept) {
     boolean empty = byEpoch.isEmpty();
@@ -59,15 +59,15 @@ final class HeldShards implements AutoCloseable {
     } else if (!empty && (!forced || fromNexus)) {
       return Outcome.REFUSED;
     }
-    if (contributor == Contributor.NEXUS && epoch != UNNAMED && isOfAnEpochBefore(epoch, kept)) {
+    if (contributor == Contributor.NEXUS && epoch != NO_EPOCH && isStaleEpoch(epoch, kept)) {
       return Outcome.REFUSED;
     }
     SecretBytes before = copyOf(epoch);
     boolean same = before != null && before.matches(offered);
-    boolean replaces = !empty && !same && (before != null || kept == UNNAMED);
+    boolean replaces = !empty && !same && (before != null || kept == NO_EPOCH);
     SecretBytes added = SecretBytes.copyOf(offered);
     byEpoch.entrySet().removeIf(held -> {
-      boolean stays = kept != UNNAMED && held.getKey() == kept && kept != epoch;
+      boolean stays = kept != NO_EPOCH && held.getKey() == kept && kept != epoch;
       if (!stays) {
         held.getValue().close();
       }
@@ -75,33 +75,33 @@ final class HeldShards implements AutoCloseable {
     });
     byEpoch.put(epoch, added);
     unconfirmed = false;
-    return same ? Outcome.UNCHANGED : replaces ? Outcome.REPLACED : Outcome.TAKEN;
+    return same ? Outcome.UNCHANGED : replaces ? Outcome.REPLACED : Outcome.STORED;
   }
 
   /**
    * Whether accepting this would lose the shard of a later root epoch. Only a deposed leader that has missed a root key
    * rotation sends such a request. To restore an older cluster, restart the Keepers.
    */
-  private boolean isOfAnEpochBefore(int epoch, int kept) {
-    int newest = byEpoch.isEmpty() ? UNNAMED : byEpoch.lastKey();
+  private boolean isStaleEpoch(int epoch, int kept) {
+    int newest = byEpoch.isEmpty() ? NO_EPOCH : byEpoch.lastKey();
     return Integer.compareUnsigned(epoch, newest) < 0 && kept != newest;
   }
 
   /** The shard of an epoch, or else the one whose contributor named no epoch. */
   private @Nullable SecretBytes copyOf(int epoch) {
     SecretBytes named = byEpoch.get(epoch);
-    return named == null ? byEpoch.get(UNNAMED) : named;
+    return named == null ? byEpoch.get(NO_EPOCH) : named;
   }
 
-  /** A heap copy that the caller wipes; null if there is none. Epoch {@link #UNNAMED} means the newest. */
+  /** A heap copy that the caller wipes; null if there is none. Epoch {@link #NO_EPOCH} means the newest. */
   synchronized byte @Nullable [] copy(int epoch) {
     Map.Entry<Integer, SecretBytes> newest = byEpoch.lastEntry();
-    SecretBytes held = epoch != UNNAMED ? copyOf(epoch) : newest == null ? null : newest.getValue();
+    SecretBytes held = epoch != NO_EPOCH ? copyOf(epoch) : newest == null ? null : newest.getValue();
     return held == null ? null : held.copy();
   }
 
   /** Records that Nexus requested the shard of this epoch, which tells the Keeper which epoch is current. */
-  synchronized void requested(int epoch) {
+  synchronized void recordRequest(int epoch) {
     unconfirmed = false;
     if (Integer.compareUnsigned(epoch, requested) > 0) {
       requested = epoch;
@@ -140,7 +140,7 @@ final class HeldShards implements AutoCloseable {
       byte[] shard = new byte[BYTES];
       in.get(shard);
       byEpoch.put(epoch, SecretBytes.take(shard));
-      fromNexus |= epoch != UNNAMED;
+      fromNexus |= epoch != NO_EPOCH;
     }
     unconfirmed = true;
   }
@@ -150,7 +150,7 @@ final class HeldShards implements AutoCloseable {
   }
 
   /** Whether SPIKE's wire format reads these 32 bytes as "no shard". */
-  static boolean isNothing(byte @Nullable [] value) {
+  static boolean isBlank(byte @Nullable [] value) {
     return value == null || Arrays.equals(value, new byte[value.length]);
   }
 

@@ -9,7 +9,7 @@ import io.spike.api.wire.KeeperCodecs;
 import io.spike.identity.Roles;
 import io.spike.identity.SvidSource;
 import io.spike.keeper.KeeperException.Kind;
-import io.spike.keeper.Readings.Reading;
+import io.spike.keeper.ShardReads.ReadResult;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
 import java.net.URI;
@@ -117,7 +117,7 @@ public final class KeeperClient implements AutoCloseable {
 
   /** Fetches the newest shard of Keeper {@code index}, which the caller closes; empty if it has none. Nexus only. */
   public Optional<SecretBytes> shard(int index) throws KeeperException, InterruptedException {
-    return shard(index, HeldShards.UNNAMED);
+    return shard(index, HeldShards.NO_EPOCH);
   }
 
   /**
@@ -126,19 +126,19 @@ public final class KeeperClient implements AutoCloseable {
    */
   public Optional<SecretBytes> shard(int index, int rootEpoch) throws KeeperException, InterruptedException {
     var request = request(index, Routes.KEEPER_SHARD, EmptyCodecs.request());
-    if (rootEpoch != HeldShards.UNNAMED) {
+    if (rootEpoch != HeldShards.NO_EPOCH) {
       request.header(EPOCH_HEADER, Integer.toUnsignedString(rootEpoch));
     }
-    var answer = send(index, request);
+    var response = send(index, request);
     twoSlots.put(index,
-        answer.headers().firstValue(SLOTS_HEADER).filter(Integer.toString(HeldShards.SLOTS)::equals).isPresent());
-    byte[] body = answer.body();
+        response.headers().firstValue(SLOTS_HEADER).filter(Integer.toString(HeldShards.SLOTS)::equals).isPresent());
+    byte[] body = response.body();
     try {
-      return switch (answer.statusCode()) {
+      return switch (response.statusCode()) {
         case 200 -> decode(index, body);
         // SPIKE's Keeper returns 400, although its documentation says 404.
         case 400, 404 -> Optional.empty();
-        default -> throw refused(index, answer.statusCode(), "to return its shard");
+        default -> throw refused(index, response.statusCode(), "to return its shard");
       };
     } finally {
       Arrays.fill(body, (byte) 0);
@@ -147,13 +147,13 @@ public final class KeeperClient implements AutoCloseable {
 
   /** Whether each Keeper holds any shard, index 1 first; the shards are wiped unread. Nexus only. */
   public List<KeeperState> states() throws InterruptedException {
-    return Readings.ofAll(this, index -> () -> switch (Readings.read(this, index, HeldShards.UNNAMED)) {
-      case Reading.Holds(var shard) -> {
+    return ShardReads.ofAll(this, index -> () -> switch (ShardReads.read(this, index, HeldShards.NO_EPOCH)) {
+      case ReadResult.Holds(var shard) -> {
         shard.close();
         yield KeeperState.HOLDS_SHARD;
       }
-      case Reading.Empty _ -> KeeperState.EMPTY;
-      case Reading.Failed _ -> KeeperState.UNREACHABLE;
+      case ReadResult.Empty _ -> KeeperState.EMPTY;
+      case ReadResult.Failed _ -> KeeperState.UNREACHABLE;
     });
   }
 
@@ -173,7 +173,7 @@ public final class KeeperClient implements AutoCloseable {
   private Optional<SecretBytes> decode(int index, byte[] body) throws KeeperException {
     try {
       byte[] shard = KeeperCodecs.SHARD_ANSWER.decode(body).shard();
-      return shard == null || HeldShards.isNothing(shard) ? Optional.empty() : Optional.of(SecretBytes.take(shard));
+      return shard == null || HeldShards.isBlank(shard) ? Optional.empty() : Optional.of(SecretBytes.take(shard));
     } catch (BadMessageException e) {
       throw new KeeperException(Kind.REFUSED, name(index) + " returned a malformed shard: " + e.getMessage(), e);
     }
@@ -191,8 +191,8 @@ public final class KeeperClient implements AutoCloseable {
     try {
       return http.send(request.build());
     } catch (IOException e) {
-      String why = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-      throw new KeeperException(Kind.UNREACHABLE, name(index) + " is unreachable: " + why, e);
+      String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+      throw new KeeperException(Kind.UNREACHABLE, name(index) + " is unreachable: " + reason, e);
     }
   }
 

@@ -43,14 +43,14 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   private final Roles roles;
   private final HeldShards shards;
   private final Runnable save;
-  private final AuditStream told;
+  private final AuditStream auditStream;
 
   /** @param save runs after each accepted contribution, even of an unchanged shard; must not block */
-  KeeperHandler(Roles roles, HeldShards shards, Runnable save, AuditStream told) {
+  KeeperHandler(Roles roles, HeldShards shards, Runnable save, AuditStream auditStream) {
     this.save = save;
     this.roles = roles;
     this.shards = shards;
-    this.told = told;
+    this.auditStream = auditStream;
   }
 
   @Override
@@ -59,22 +59,22 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     var from = System.nanoTime();
     var route = routeOf(request);
     MtlsRequest.body(request).whenComplete((body, failure) -> {
-      Answer answer;
+      Reply reply;
       try {
-        answer = body == null ? unreadable(route, failure) : answer(route, request, body);
+        reply = body == null ? unreadable(route, failure) : dispatch(route, request, body);
       } catch (RuntimeException e) {
         LOG.error("request for {} failed", Request.getPathInContext(request), e);
-        answer = refuse(route, ErrorCode.API_INTERNAL_ERROR, "internal error");
+        reply = refuse(route, ErrorCode.API_INTERNAL_ERROR, "internal error");
       } finally {
         wipe(body);
       }
-      told.tell(line(request, route, answer, begun, Duration.ofNanos(System.nanoTime() - from)));
-      send(answer, response, callback);
+      auditStream.tell(line(request, route, reply, begun, Duration.ofNanos(System.nanoTime() - from)));
+      send(reply, response, callback);
     });
     return true;
   }
 
-  private static AuditLine line(Request request, @Nullable Route route, Answer answer, Instant begun, Duration took) {
+  private static AuditLine line(Request request, @Nullable Route route, Reply reply, Instant begun, Duration took) {
     var sent = request.getHeaders().get(Headers.REQUEST_ID);
     var trail = sent != null && Validation.requestId(sent) == null ? sent : "";
     var user = "";
@@ -84,11 +84,11 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       LOG.debug("client certificate rejected: {}", e.getMessage());
     }
     return new AuditLine("keeper", trail, begun, took, user, Request.getRemoteAddr(request),
-        route == null ? "fallback" : route.action, route == null ? "" : route.path, "", "", answer.status, "",
-        answer.error, "");
+        route == null ? "fallback" : route.action, route == null ? "" : route.path, "", "", reply.status, "",
+        reply.error, "");
   }
 
-  private Answer answer(@Nullable Route route, Request request, byte[] body) {
+  private Reply dispatch(@Nullable Route route, Request request, byte[] body) {
     if (route == null) {
       return refuse(null, ErrorCode.API_BAD_REQUEST, "unknown route " + request.getMethod() + " "
           + request.getHttpURI().getPathQuery());
@@ -103,7 +103,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       var peer = MtlsRequest.peer(request);
       return route == Route.CONTRIBUTE
           ? contribute(peer, offered, request)
-          : handOut(peer, epoch(request, KeeperClient.EPOCH_HEADER));
+          : readShard(peer, epoch(request, KeeperClient.EPOCH_HEADER));
     } catch (BadMessageException e) {
       LOG.info("malformed request for {}: {}", route.path, e.getMessage());
       return refuse(route, ErrorCode.API_BAD_REQUEST, String.valueOf(e.getMessage()));
@@ -115,11 +115,11 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     }
   }
 
-  private Answer contribute(SpiffeId peer, byte @Nullable [] offered, Request request) throws BadMessageException {
+  private Reply contribute(SpiffeId peer, byte @Nullable [] offered, Request request) throws BadMessageException {
     if (!roles.isNexus(peer) && !roles.isBootstrap(peer)) {
       return deny(Route.CONTRIBUTE, peer);
     }
-    if (offered == null || HeldShards.isNothing(offered)) {
+    if (offered == null || HeldShards.isBlank(offered)) {
       return refuse(Route.CONTRIBUTE, ErrorCode.API_BAD_REQUEST, "shard must not be missing, null or zero");
     }
     var contributor = roles.isNexus(peer) ? Contributor.NEXUS : Contributor.BOOTSTRAP;
@@ -127,7 +127,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     var outcome = shards.contribute(offered, contributor, forced, epoch(request, KeeperClient.EPOCH_HEADER),
         epoch(request, KeeperClient.KEPT_EPOCH_HEADER));
     switch (outcome) {
-      case TAKEN -> LOG.info("stored a shard from {}", peer);
+      case STORED -> LOG.info("stored a shard from {}", peer);
       case REPLACED -> LOG.warn("replaced the shard with a different one from {}", peer);
       case UNCHANGED -> LOG.debug("received the same shard again from {}", peer);
       case REFUSED -> LOG.warn("refused to replace the shard with a different one from {}", peer);
@@ -136,21 +136,21 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
       return refuse(Route.CONTRIBUTE, ErrorCode.ENTITY_EXISTS, "this Keeper already holds a different shard");
     }
     save.run();
-    return new Answer(HttpStatus.OK_200, EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), "", "");
+    return new Reply(HttpStatus.OK_200, EmptyCodecs.ANSWER.encode(EmptyAnswer.OK), "", "");
   }
 
-  private Answer handOut(SpiffeId peer, int epoch) {
+  private Reply readShard(SpiffeId peer, int epoch) {
     if (!roles.isNexus(peer)) {
       return deny(Route.SHARD, peer);
     }
-    shards.requested(epoch);
+    shards.recordRequest(epoch);
     byte[] shard = shards.copy(epoch);
     if (shard == null) {
       return refuse(Route.SHARD, ErrorCode.API_BAD_REQUEST, "this Keeper does not hold the requested shard");
     }
     LOG.debug("sent the shard to {}", peer);
     try {
-      return new Answer(HttpStatus.OK_200, KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(shard, null)), "", "");
+      return new Reply(HttpStatus.OK_200, KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(shard, null)), "", "");
     } finally {
       wipe(shard);
     }
@@ -160,7 +160,7 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   private static int epoch(Request request, String header) throws BadMessageException {
     var sent = request.getHeaders().get(header);
     if (sent == null) {
-      return HeldShards.UNNAMED;
+      return HeldShards.NO_EPOCH;
     }
     try {
       return Integer.parseUnsignedInt(sent);
@@ -169,38 +169,38 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
     }
   }
 
-  private static Answer unreadable(@Nullable Route route, @Nullable Throwable failure) {
+  private static Reply unreadable(@Nullable Route route, @Nullable Throwable failure) {
     var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     if (cause instanceof BodyTooLargeException) {
       LOG.info("rejected a request: {}", cause.getMessage());
-      Answer refusal = refuse(route, ErrorCode.API_BAD_REQUEST, String.valueOf(cause.getMessage()));
-      return new Answer(HttpStatus.PAYLOAD_TOO_LARGE_413, refusal.body, refusal.error, refusal.message);
+      Reply refusal = refuse(route, ErrorCode.API_BAD_REQUEST, String.valueOf(cause.getMessage()));
+      return new Reply(HttpStatus.PAYLOAD_TOO_LARGE_413, refusal.body, refusal.error, refusal.message);
     }
     return refuse(route, ErrorCode.DATA_READ_FAILURE, "the request body could not be read");
   }
 
-  private static Answer deny(Route route, SpiffeId peer) {
+  private static Reply deny(Route route, SpiffeId peer) {
     LOG.warn("{} is not authorized for {}", peer, route.path);
     return refuse(route, ErrorCode.ACCESS_UNAUTHORIZED, "permission denied");
   }
 
-  private static Answer refuse(@Nullable Route route, ErrorCode code, String message) {
+  private static Reply refuse(@Nullable Route route, ErrorCode code, String message) {
     byte[] body = route == Route.SHARD
         ? KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(null, code))
         : EmptyCodecs.ANSWER.encode(new EmptyAnswer(code));
-    return new Answer(code.status(), body, code.wire(), message);
+    return new Reply(code.status(), body, code.wire(), message);
   }
 
-  private static void send(Answer answer, Response response, Callback callback) {
-    response.setStatus(answer.status);
+  private static void send(Reply reply, Response response, Callback callback) {
+    response.setStatus(reply.status);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json")
         .put(HttpHeader.CACHE_CONTROL, "no-store, no-cache, must-revalidate, private")
         .put(HttpHeader.PRAGMA, "no-cache").put(HttpHeader.EXPIRES, "0")
         .put(KeeperClient.SLOTS_HEADER, Integer.toString(HeldShards.SLOTS));
-    if (!answer.message.isEmpty()) {
-      response.getHeaders().put(Headers.MESSAGE, Headers.printable(answer.message));
+    if (!reply.message.isEmpty()) {
+      response.getHeaders().put(Headers.MESSAGE, Headers.printable(reply.message));
     }
-    response.write(true, ByteBuffer.wrap(answer.body), Callback.from(() -> wipe(answer.body), callback));
+    response.write(true, ByteBuffer.wrap(reply.body), Callback.from(() -> wipe(reply.body), callback));
   }
 
   private static @Nullable Route routeOf(Request request) {
@@ -241,5 +241,5 @@ final class KeeperHandler extends Handler.Abstract.NonBlocking {
   }
 
   /** {@code error} is a stable code and {@code message} a sentence, both empty for a success. */
-  private record Answer(int status, byte[] body, String error, String message) {}
+  private record Reply(int status, byte[] body, String error, String message) {}
 }

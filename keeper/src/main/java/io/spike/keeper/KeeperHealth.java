@@ -26,12 +26,12 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
 
   private final HeldShards shards;
   private final SvidSource identity;
-  private final AuditStream told;
+  private final AuditStream auditStream;
 
-  KeeperHealth(HeldShards shards, SvidSource identity, AuditStream told) {
+  KeeperHealth(HeldShards shards, SvidSource identity, AuditStream auditStream) {
     this.shards = shards;
     this.identity = identity;
-    this.told = told;
+    this.auditStream = auditStream;
   }
 
   @Override
@@ -71,6 +71,6 @@ final class KeeperHealth extends Handler.Abstract.NonBlocking {
         """
         .formatted(svid.getNotAfter().toInstant().getEpochSecond(),
             Duration.between(svid.getNotBefore().toInstant(), svid.getNotAfter().toInstant()).toSeconds(),
-            told.dropped());
+            auditStream.dropped());
   }
 }

@@ -48,12 +48,12 @@ public final class KeeperMain extends ServerProcess<KeeperSettings> {
 
   @Override
   protected Running start(KeeperSettings settings, SvidSource identity, Logger log) throws IOException {
-    AuditStream told = AuditStream.toStandardOutput(true);
+    AuditStream auditStream = AuditStream.toStandardOutput(true);
     KeeperServer server = KeeperServer.start(settings.listen(), settings.health(), identity,
-        settings.common().roles(), told, settings.encrypter());
+        settings.common().roles(), auditStream, settings.encrypter());
     return new Running(() -> {
       server.close();
-      told.close();
+      auditStream.close();
     }, identity.current().id() + " on port " + server.port());
   }
 }

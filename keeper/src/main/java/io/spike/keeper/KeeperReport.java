@@ -29,8 +29,8 @@ public record KeeperReport(int index, URI address, KeeperState state, String det
         String.valueOf(failure.getMessage()), 0);
   }
 
-  static KeeperReport wrong(KeeperClient keepers, int index, String why) {
-    return new KeeperReport(index, keepers.address(index), KeeperState.WRONG_SHARD, why, 0);
+  static KeeperReport wrong(KeeperClient keepers, int index, String reason) {
+    return new KeeperReport(index, keepers.address(index), KeeperState.WRONG_SHARD, reason, 0);
   }
 
   KeeperReport withWrongShards(int count) {

@@ -32,7 +32,7 @@ final class KeeperReports {
         .toList();
   }
 
-  boolean allHold() {
+  boolean allHoldShards() {
     return reports.stream().allMatch(report -> report.state() == KeeperState.HOLDS_SHARD);
   }
 
@@ -53,13 +53,13 @@ final class KeeperReports {
       boolean wrong = after.state() == KeeperState.WRONG_SHARD;
       counted.add(after.withWrongShards(before.wrongShards() + (wrong ? 1 : 0)));
       if (before.state() != after.state()) {
-        tell(after);
+        logReport(after);
       }
     }
     reports = List.copyOf(counted);
   }
 
-  private void tell(KeeperReport report) {
+  private void logReport(KeeperReport report) {
     switch (report.state()) {
       case HOLDS_SHARD -> log.info("Keeper {} at {} holds its shard", report.index(), report.address());
       case EMPTY -> log.warn("Keeper {} at {} holds no shard", report.index(), report.address());

@@ -38,27 +38,27 @@ public final class KeeperServer implements AutoCloseable {
    * @param bind port 0 picks a free port
    * @param health where to serve {@code GET /health} and {@code /metrics} over plain HTTP; null to disable
    * @param source our Keeper identity; not closed with the server
-   * @param told receives every completed request
+   * @param auditStream receives every completed request
    * @throws IOException if an address cannot be bound; the message is one sentence that names it
    */
   public static KeeperServer start(InetSocketAddress bind, @Nullable InetSocketAddress health, SvidSource source,
-      Roles roles, AuditStream told) throws IOException {
-    return start(bind, health, source, roles, told, null);
+      Roles roles, AuditStream auditStream) throws IOException {
+    return start(bind, health, source, roles, auditStream, null);
   }
 
   /** Like the other {@code start}; {@code encrypter} persists shards across a power loss, null for memory only. */
   static KeeperServer start(InetSocketAddress bind, @Nullable InetSocketAddress health, SvidSource source, Roles roles,
-      AuditStream told, KeeperSettings.@Nullable Encrypter encrypter) throws IOException {
+      AuditStream auditStream, KeeperSettings.@Nullable Encrypter encrypter) throws IOException {
     var shards = new HeldShards();
     var encrypted = encrypter == null ? null : new EncryptedShards(encrypter.program(), encrypter.file(), shards);
     var settings = MtlsServer.Settings.of("keeper", bind, source, id -> roles.isNexus(id) || roles.isBootstrap(id),
         MAX_BODY_BYTES);
     var server = MtlsServer.start(settings,
-        new KeeperHandler(roles, shards, encrypted == null ? () -> {} : encrypted::save, told));
+        new KeeperHandler(roles, shards, encrypted == null ? () -> {} : encrypted::save, auditStream));
     try {
       var plain = health == null
           ? null
-          : PlainServer.start("keeper-health", health, new KeeperHealth(shards, source, told));
+          : PlainServer.start("keeper-health", health, new KeeperHealth(shards, source, auditStream));
       return new KeeperServer(shards, encrypted, server, plain);
     } catch (IOException e) {
       server.close();

@@ -24,16 +24,16 @@ final class NexusProbe implements AutoCloseable {
   }
 
   /** One node's response to a verify request. */
-  sealed interface Verdict {
+  sealed interface VerifyResult {
 
     /** It decrypted the text; this is the lower-case hex SHA-256 of the plaintext. */
-    record Hash(String hex) implements Verdict {}
+    record Hash(String hex) implements VerifyResult {}
 
     /** Its key does not decrypt the text, or it has no key. */
-    record Failed() implements Verdict {}
+    record Failed() implements VerifyResult {}
 
     /** No response, or a retryable one. */
-    record Later(String why) implements Verdict {}
+    record Retry(String reason) implements VerifyResult {}
   }
 
   private final List<URI> nodes;
@@ -59,12 +59,12 @@ final class NexusProbe implements AutoCloseable {
 
   private Health health(URI node) throws InterruptedException {
     try {
-      var answer = http.send(HttpRequest.newBuilder(at(node, Routes.HEALTH)).GET().build());
-      return switch (answer.statusCode()) {
+      var response = http.send(HttpRequest.newBuilder(at(node, Routes.HEALTH)).GET().build());
+      return switch (response.statusCode()) {
         case 501 -> Health.UNINITIALIZED;
         // SPIKE's own Nexus has no such route. It returns 503 for everything without a root key, and 400 with one.
         case 400 -> Health.INITIALIZED;
-        case 200, 429, 503 -> ClusterCodecs.HEALTH_ANSWER.decode(answer.body()).initialized()
+        case 200, 429, 503 -> ClusterCodecs.HEALTH_ANSWER.decode(response.body()).initialized()
             ? Health.INITIALIZED
             : Health.UNINITIALIZED;
         default -> Health.SILENT;
@@ -75,33 +75,33 @@ final class NexusProbe implements AutoCloseable {
   }
 
   /** Queries one node, chosen by {@code attempt}. */
-  Verdict verify(int attempt, byte[] nonce, byte[] ciphertext) throws InterruptedException {
+  VerifyResult verify(int attempt, byte[] nonce, byte[] ciphertext) throws InterruptedException {
     var node = nodes.get(Math.floorMod(attempt, nodes.size()));
     byte[] body = KeeperCodecs.VERIFY_REQUEST.encode(new VerifyRequest(nonce, ciphertext));
     try {
-      var answer = http.send(HttpRequest.newBuilder(at(node, Routes.BOOTSTRAP_VERIFY))
+      var response = http.send(HttpRequest.newBuilder(at(node, Routes.BOOTSTRAP_VERIFY))
           .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofByteArray(body)).build());
-      if (answer.statusCode() == 200) {
-        return read(node, answer.body());
+      if (response.statusCode() == 200) {
+        return read(node, response.body());
       }
-      return answer.statusCode() == ErrorCode.API_INTERNAL_ERROR.status()
-          ? new Verdict.Failed()
-          : new Verdict.Later(node + " responded with status " + answer.statusCode());
+      return response.statusCode() == ErrorCode.API_INTERNAL_ERROR.status()
+          ? new VerifyResult.Failed()
+          : new VerifyResult.Retry(node + " responded with status " + response.statusCode());
     } catch (IOException e) {
-      return new Verdict.Later(node + " is unreachable: " + reason(e));
+      return new VerifyResult.Retry(node + " is unreachable: " + reason(e));
     }
   }
 
-  private static Verdict read(URI node, byte[] body) {
+  private static VerifyResult read(URI node, byte[] body) {
     try {
-      var answer = KeeperCodecs.VERIFY_ANSWER.decode(body);
+      var response = KeeperCodecs.VERIFY_ANSWER.decode(body);
       @Nullable
-      ErrorCode err = answer.err();
+      ErrorCode err = response.err();
       return err == null
-          ? new Verdict.Hash(answer.hash())
-          : new Verdict.Later(node + " responded with " + err.wire());
+          ? new VerifyResult.Hash(response.hash())
+          : new VerifyResult.Retry(node + " responded with " + err.wire());
     } catch (BadMessageException e) {
-      return new Verdict.Later(node + " sent a malformed response: " + e.getMessage());
+      return new VerifyResult.Retry(node + " sent a malformed response: " + e.getMessage());
     }
   }
 

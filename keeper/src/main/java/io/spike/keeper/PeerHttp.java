@@ -30,7 +30,7 @@ import javax.net.ssl.SSLHandshakeException;
  */
 final class PeerHttp implements AutoCloseable {
 
-  private static final long MAX_ANSWER_BYTES = 64 * 1024;
+  private static final long MAX_RESPONSE_BYTES = 64 * 1024;
 
   private final SvidSource source;
   private final Predicate<SpiffeId> peers;
@@ -69,21 +69,21 @@ final class PeerHttp implements AutoCloseable {
   private HttpResponse<byte[]> sendOnce(HttpRequest request) throws IOException, InterruptedException {
     var current = client;
     // Not sendAsync: it completes on the common pool, where any blocking task could delay us.
-    Future<HttpResponse<byte[]>> answer;
+    Future<HttpResponse<byte[]>> response;
     try {
-      answer = threads.submit(() -> current.send(request,
-          HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_ANSWER_BYTES)));
+      response = threads.submit(() -> current.send(request,
+          HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES)));
     } catch (RejectedExecutionException e) {
       throw new IOException("the client is closed", e);
     }
     try {
-      return verified(answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+      return verified(response.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException _) {
       throw new HttpTimeoutException("no response within " + timeout.toMillis() + " ms");
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     } finally {
-      answer.cancel(true);
+      response.cancel(true);
     }
   }
 
@@ -91,13 +91,13 @@ final class PeerHttp implements AutoCloseable {
    * Verifies the peer again, since a connection may outlive the trust that it began with; on failure, later calls
    * reconnect.
    */
-  private HttpResponse<byte[]> verified(HttpResponse<byte[]> answer) throws IOException {
+  private HttpResponse<byte[]> verified(HttpResponse<byte[]> response) throws IOException {
     try {
-      SpiffeId peer = verifier.verifyServer(answer.sslSession().orElseThrow());
+      SpiffeId peer = verifier.verifyServer(response.sslSession().orElseThrow());
       if (!peers.test(peer)) {
         throw new PeerRefusedException(peer + " is not an expected server identity");
       }
-      return answer;
+      return response;
     } catch (PeerRefusedException e) {
       renew();
       throw (IOException) new SSLHandshakeException(e.getMessage()).initCause(e);

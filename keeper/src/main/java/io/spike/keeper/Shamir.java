@@ -40,8 +40,8 @@ public final class Shamir {
     }
     var shareSet = new ShareSet(threshold, shares, SecretBytes.take(coefficients));
     var shards = shareSet.shards(key);
-    try (var again = combine(shards.subList(0, threshold))) {
-      if (!key.use(again::matches)) {
+    try (var recombined = combine(shards.subList(0, threshold))) {
+      if (!key.use(recombined::matches)) {
         throw new IllegalStateException("the new shards do not reconstruct their key");
       }
     } finally {

@@ -2,7 +2,7 @@ package io.spike.keeper;
 
 import io.spike.api.Backoff;
 import io.spike.api.KeeperState;
-import io.spike.keeper.Readings.Reading;
+import io.spike.keeper.ShardReads.ReadResult;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class ShardCollector implements AutoCloseable {
   private final KeeperReports reports;
   /** By root epoch, then by Keeper index; the epoch is 0 before any share set is recorded. */
   private final Map<Integer, Map<Integer, SecretBytes>> held = new TreeMap<>();
-  private final Semaphore hurried = new Semaphore(0);
+  private final Semaphore wakeUps = new Semaphore(0);
   private volatile int rounds;
   private volatile @Nullable Instant next;
 
@@ -89,23 +89,23 @@ public final class ShardCollector implements AutoCloseable {
       }
       var pause = BACKOFF.delay(retries);
       next = Instant.now().plus(pause);
-      boolean cutShort = hurried.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+      boolean wokenEarly = wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
       next = null;
-      hurried.drainPermits();
-      retries = cutShort ? 0 : retries + 1;
+      wakeUps.drainPermits();
+      retries = wokenEarly ? 0 : retries + 1;
     }
   }
 
   /** Ends the current backoff of {@link #collect}, because something has changed. */
-  public void hurry() {
-    hurried.release();
+  public void retryNow() {
+    wakeUps.release();
   }
 
   /** Runs one round of {@link #collect}; empty if it yields no key. */
   public synchronized Optional<SecretBytes> attempt(Predicate<SecretBytes> check) throws InterruptedException {
     rounds++;
     List<ShareCommitments> known = shareSets.get();
-    forgetAllBut(known);
+    retainOnly(known);
     List<KeeperReport> newest = List.of();
     for (ShareCommitments shareSet : known) {
       var latest = read(shareSet.rootEpoch());
@@ -120,8 +120,8 @@ public final class ShardCollector implements AutoCloseable {
       reports.replace(newest);
       return Optional.empty();
     }
-    var latest = read(HeldShards.UNNAMED);
-    var shards = byPlace(latest);
+    var latest = read(HeldShards.NO_EPOCH);
+    var shards = byKeeperIndex(latest);
     return found(latest, candidate(shards, threshold, check));
   }
 
@@ -143,7 +143,7 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   private List<KeeperReport> read(int epoch) throws InterruptedException {
-    var readings = Readings.<Reading>ofAll(keepers, index -> () -> Readings.read(keepers, index, epoch));
+    var readings = ShardReads.<ReadResult>ofAll(keepers, index -> () -> ShardReads.read(keepers, index, epoch));
     var latest = new ArrayList<KeeperReport>();
     for (int index = 1; index <= readings.size(); index++) {
       latest.add(keep(epoch, index, readings.get(index - 1)));
@@ -151,17 +151,17 @@ public final class ShardCollector implements AutoCloseable {
     return latest;
   }
 
-  private KeeperReport keep(int epoch, int index, Reading reading) {
+  private KeeperReport keep(int epoch, int index, ReadResult reading) {
     return switch (reading) {
-      case Reading.Holds(var shard) -> {
+      case ReadResult.Holds(var shard) -> {
         replace(epoch, index, shard);
         yield KeeperReport.of(keepers, index, KeeperState.HOLDS_SHARD);
       }
-      case Reading.Empty _ -> {
+      case ReadResult.Empty _ -> {
         replace(epoch, index, null);
         yield KeeperReport.of(keepers, index, KeeperState.EMPTY);
       }
-      case Reading.Failed(var failure) -> KeeperReport.failed(keepers, index, failure);
+      case ReadResult.Failed(var failure) -> KeeperReport.failed(keepers, index, failure);
     };
   }
 
@@ -179,14 +179,14 @@ public final class ShardCollector implements AutoCloseable {
 
   private List<Shard> byCommitment(ShareCommitments known, List<KeeperReport> latest) {
     var shards = new TreeMap<Integer, Shard>();
-    heldOf(known.rootEpoch()).forEach((place, value) -> {
+    heldOf(known.rootEpoch()).forEach((keeper, value) -> {
       var index = known.indexOf(value);
       if (index.isPresent()) {
         shards.putIfAbsent(index.getAsInt(), new Shard(index.getAsInt(), value));
-      } else if (latest.get(place - 1).state() == KeeperState.HOLDS_SHARD) {
-        latest.set(place - 1,
-            KeeperReport.wrong(keepers, place,
-                "Keeper " + place + " at " + keepers.address(place)
+      } else if (latest.get(keeper - 1).state() == KeeperState.HOLDS_SHARD) {
+        latest.set(keeper - 1,
+            KeeperReport.wrong(keepers, keeper,
+                "Keeper " + keeper + " at " + keepers.address(keeper)
                     + " holds a shard that does not belong to the share set of root epoch "
                     + Integer.toUnsignedString(known.rootEpoch())));
       }
@@ -194,14 +194,14 @@ public final class ShardCollector implements AutoCloseable {
     return List.copyOf(shards.values());
   }
 
-  private List<Shard> byPlace(List<KeeperReport> latest) {
+  private List<Shard> byKeeperIndex(List<KeeperReport> latest) {
     var shards = new ArrayList<Shard>();
-    heldOf(HeldShards.UNNAMED).forEach((place, value) -> {
+    heldOf(HeldShards.NO_EPOCH).forEach((index, value) -> {
       if (Shamir.isScalar(value)) {
-        shards.add(new Shard(place, value));
-      } else if (latest.get(place - 1).state() == KeeperState.HOLDS_SHARD) {
-        latest.set(place - 1, KeeperReport.wrong(keepers, place,
-            "Keeper " + place + " at " + keepers.address(place) + " holds a malformed shard"));
+        shards.add(new Shard(index, value));
+      } else if (latest.get(index - 1).state() == KeeperState.HOLDS_SHARD) {
+        latest.set(index - 1, KeeperReport.wrong(keepers, index,
+            "Keeper " + index + " at " + keepers.address(index) + " holds a malformed shard"));
       }
     });
     return shards;
@@ -219,14 +219,14 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   private static Optional<SecretBytes> candidate(List<Shard> shards, int needed, Predicate<SecretBytes> check) {
-    int tries = 0;
-    for (var choice = new Combinations(shards.size(), needed); choice.valid() && tries < MAX_CANDIDATES; choice
+    int attempts = 0;
+    for (var choice = new Combinations(shards.size(), needed); choice.valid() && attempts < MAX_CANDIDATES; choice
         .advance()) {
       var key = tried(choice.of(shards), check);
       if (key.isPresent()) {
         return key;
       }
-      tries++;
+      attempts++;
     }
     return Optional.empty();
   }
@@ -245,10 +245,10 @@ public final class ShardCollector implements AutoCloseable {
   }
 
   /** Discards shards of obsolete share sets, and those collected before any share set was known. */
-  private void forgetAllBut(List<ShareCommitments> known) {
+  private void retainOnly(List<ShareCommitments> known) {
     held.entrySet().removeIf(ofEpoch -> {
       boolean gone = known.isEmpty()
-          ? ofEpoch.getKey() != HeldShards.UNNAMED
+          ? ofEpoch.getKey() != HeldShards.NO_EPOCH
           : known.stream().noneMatch(shareSet -> shareSet.rootEpoch() == ofEpoch.getKey());
       if (gone) {
         ofEpoch.getValue().values().forEach(SecretBytes::close);

@@ -1,7 +1,7 @@
 package io.spike.keeper;
 
 import io.spike.api.KeeperState;
-import io.spike.keeper.Readings.Reading;
+import io.spike.keeper.ShardReads.ReadResult;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.SecretBytes;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public final class ShardReconciler implements AutoCloseable {
   private final KeeperClient keepers;
   private final List<Distribution> shareSets;
   private final int kept;
-  private final Duration again;
+  private final Duration redistributeInterval;
   private final KeeperReports reports;
   private @Nullable Thread loop;
   private boolean closed;
@@ -55,9 +55,9 @@ public final class ShardReconciler implements AutoCloseable {
    * @param shareSets oldest first: one, or two while the second is distributed alongside the first
    * @param kept root epoch of another share set whose shards Keepers may keep in addition to that of {@code shareSets},
    *     0 for none
-   * @param again how often {@link #start} unconditionally resends every shard, as SPIKE does
+   * @param redistributeInterval how often {@link #start} unconditionally resends every shard, as SPIKE does
    */
-  public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int kept, Duration again) {
+  public ShardReconciler(KeeperClient keepers, List<Distribution> shareSets, int kept, Duration redistributeInterval) {
     for (Distribution distribution : shareSets) {
       if (keepers.size() != distribution.commitments.shards().size()) {
         throw new IllegalArgumentException("found " + keepers.size() + " configured Keepers, but the share set has "
@@ -67,13 +67,13 @@ public final class ShardReconciler implements AutoCloseable {
     this.keepers = keepers;
     this.shareSets = List.copyOf(shareSets);
     this.kept = kept;
-    this.again = again;
+    this.redistributeInterval = redistributeInterval;
     this.reports = new KeeperReports(keepers, LOG);
   }
 
   /** For a single share set; Keepers keep no other shard. */
-  public ShardReconciler(KeeperClient keepers, Distribution shareSet, Duration again) {
-    this(keepers, List.of(shareSet), HeldShards.UNNAMED, again);
+  public ShardReconciler(KeeperClient keepers, Distribution shareSet, Duration redistributeInterval) {
+    this(keepers, List.of(shareSet), HeldShards.NO_EPOCH, redistributeInterval);
   }
 
   /**
@@ -123,27 +123,27 @@ public final class ShardReconciler implements AutoCloseable {
 
   /** Unconditionally sends every Keeper its shard and reads it back; true if all hold theirs. */
   public synchronized boolean distribute() throws InterruptedException {
-    return handOut(this::give);
+    return sendShards(this::sendShard);
   }
 
   /** Reads every Keeper's shard and resends those that are missing or wrong; true if all hold theirs. */
   public synchronized boolean inspect() throws InterruptedException {
-    pass(this::look);
-    boolean repair = reports.all().stream().anyMatch(ShardReconciler::needsItsShard);
+    forEachKeeper(this::check);
+    boolean repair = reports.all().stream().anyMatch(ShardReconciler::needsShard);
     if (!repair) {
-      return reports.allHold();
+      return reports.allHoldShards();
     }
-    return handOut((index, all) -> {
+    return sendShards((index, all) -> {
       var seen = reports.all().get(index - 1);
-      return needsItsShard(seen) ? give(index, all) : seen;
+      return needsShard(seen) ? sendShard(index, all) : seen;
     });
   }
 
-  private boolean handOut(Gift gift) throws InterruptedException {
+  private boolean sendShards(ShardSender sender) throws InterruptedException {
     List<List<Shard>> all = new ArrayList<>();
     try {
       shareSets.forEach(distribution -> all.add(distribution.shards.get()));
-      return pass(index -> gift.to(index, all));
+      return forEachKeeper(index -> sender.send(index, all));
     } finally {
       all.forEach(shards -> shards.forEach(Shard::close));
     }
@@ -169,11 +169,11 @@ public final class ShardReconciler implements AutoCloseable {
     long given = System.nanoTime();
     try {
       while (!Thread.currentThread().isInterrupted()) {
-        boolean due = System.nanoTime() - given >= again.toNanos();
+        boolean due = System.nanoTime() - given >= redistributeInterval.toNanos();
         if (due) {
           given = System.nanoTime();
         }
-        careOnce(due);
+        reconcileOnce(due);
         boolean unreachable = reports.all().stream().anyMatch(report -> report.state() == KeeperState.UNREACHABLE);
         Thread.sleep(unreachable ? retry : period);
       }
@@ -182,9 +182,9 @@ public final class ShardReconciler implements AutoCloseable {
     }
   }
 
-  private void careOnce(boolean giveAll) throws InterruptedException {
+  private void reconcileOnce(boolean redistribute) throws InterruptedException {
     try {
-      if (giveAll) {
+      if (redistribute) {
         distribute();
       }
       inspect();
@@ -194,18 +194,18 @@ public final class ShardReconciler implements AutoCloseable {
     }
   }
 
-  private boolean pass(Visit visit) throws InterruptedException {
+  private boolean forEachKeeper(KeeperAction action) throws InterruptedException {
     reports.replace(shareSets.size() == 1
-        ? Readings.<KeeperReport>ofAll(keepers, index -> (Callable<KeeperReport>) () -> visit.to(index))
-        : Readings.<KeeperReport>ofEach(keepers, index -> (Callable<KeeperReport>) () -> visit.to(index)));
-    return reports.allHold();
+        ? ShardReads.<KeeperReport>ofAll(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index))
+        : ShardReads.<KeeperReport>ofEach(keepers, index -> (Callable<KeeperReport>) () -> action.apply(index)));
+    return reports.allHoldShards();
   }
 
   /** The worst state among the Keeper's shards. */
-  private KeeperReport look(int index) throws InterruptedException {
+  private KeeperReport check(int index) throws InterruptedException {
     KeeperReport worst = KeeperReport.of(keepers, index, KeeperState.HOLDS_SHARD);
-    for (Distribution distribution : wanted(index)) {
-      KeeperReport report = look(index, distribution.commitments);
+    for (Distribution distribution : expectedDistributions(index)) {
+      KeeperReport report = check(index, distribution.commitments);
       if (report.state() != KeeperState.HOLDS_SHARD) {
         worst = report;
       }
@@ -214,49 +214,49 @@ public final class ShardReconciler implements AutoCloseable {
   }
 
   /** The share sets whose shards this Keeper can hold at the same time. */
-  private List<Distribution> wanted(int index) throws InterruptedException {
+  private List<Distribution> expectedDistributions(int index) throws InterruptedException {
     return shareSets.size() > 1 && !keepers.hasTwoSlots(index) ? List.of(shareSets.getLast()) : shareSets;
   }
 
-  private KeeperReport look(int index, ShareCommitments shareSet) throws InterruptedException {
-    return switch (Readings.read(keepers, index, shareSet.rootEpoch())) {
-      case Reading.Holds(var shard) -> {
+  private KeeperReport check(int index, ShareCommitments shareSet) throws InterruptedException {
+    return switch (ShardReads.read(keepers, index, shareSet.rootEpoch())) {
+      case ReadResult.Holds(var shard) -> {
         try (shard) {
           yield evaluate(index, shareSet, shard);
         }
       }
-      case Reading.Empty _ -> KeeperReport.of(keepers, index, KeeperState.EMPTY);
-      case Reading.Failed(var failure) -> KeeperReport.failed(keepers, index, failure);
+      case ReadResult.Empty _ -> KeeperReport.of(keepers, index, KeeperState.EMPTY);
+      case ReadResult.Failed(var failure) -> KeeperReport.failed(keepers, index, failure);
     };
   }
 
-  private KeeperReport give(int index, List<List<Shard>> all) throws InterruptedException {
-    if (!mayGiveUpWhatItHolds(index)) {
-      return look(index);
+  private KeeperReport sendShard(int index, List<List<Shard>> all) throws InterruptedException {
+    if (!canReplaceShard(index)) {
+      return check(index);
     }
     try {
-      for (Distribution distribution : wanted(index)) {
+      for (Distribution distribution : expectedDistributions(index)) {
         List<Shard> shards = all.get(shareSets.indexOf(distribution));
         if (!shards.isEmpty()) {
           keepers.contribute(index, shards.get(index - 1).value(), distribution.commitments.rootEpoch(),
-              beside(distribution));
+              epochToKeep(distribution));
         }
       }
     } catch (KeeperException e) {
       return KeeperReport.failed(keepers, index, e);
     }
-    return look(index);
+    return check(index);
   }
 
   /**
    * With one slot, the new shard replaces the old one. That is unsafe while another Keeper holds neither: 2k - 1
    * Keepers with a shard guarantee k of one share set, but fewer do not.
    */
-  private boolean mayGiveUpWhatItHolds(int index) throws InterruptedException {
-    if (wanted(index).size() == shareSets.size()) {
+  private boolean canReplaceShard(int index) throws InterruptedException {
+    if (expectedDistributions(index).size() == shareSets.size()) {
       return true;
     }
-    switch (look(index, shareSets.getFirst().commitments).state()) {
+    switch (check(index, shareSets.getFirst().commitments).state()) {
       case EMPTY, WRONG_SHARD -> {
         return true;
       }
@@ -276,10 +276,10 @@ public final class ShardReconciler implements AutoCloseable {
   }
 
   private boolean holds(int index, Distribution distribution) throws InterruptedException {
-    return look(index, distribution.commitments).state() == KeeperState.HOLDS_SHARD;
+    return check(index, distribution.commitments).state() == KeeperState.HOLDS_SHARD;
   }
 
-  private int beside(Distribution distribution) {
+  private int epochToKeep(Distribution distribution) {
     return shareSets.stream().filter(other -> other != distribution).map(other -> other.commitments.rootEpoch())
         .findFirst()
         .orElse(kept);
@@ -296,7 +296,7 @@ public final class ShardReconciler implements AutoCloseable {
         : name + " holds a shard from a different share set");
   }
 
-  private static boolean needsItsShard(KeeperReport report) {
+  private static boolean needsShard(KeeperReport report) {
     return report.state() == KeeperState.EMPTY || report.state() == KeeperState.WRONG_SHARD;
   }
 
@@ -312,12 +312,12 @@ public final class ShardReconciler implements AutoCloseable {
   }
 
   @FunctionalInterface
-  private interface Visit {
-    KeeperReport to(int index) throws InterruptedException;
+  private interface KeeperAction {
+    KeeperReport apply(int index) throws InterruptedException;
   }
 
   @FunctionalInterface
-  private interface Gift {
-    KeeperReport to(int index, List<List<Shard>> all) throws InterruptedException;
+  private interface ShardSender {
+    KeeperReport send(int index, List<List<Shard>> all) throws InterruptedException;
   }
 }

@@ -43,7 +43,7 @@ class BareKeyHashTest {
     new SecureRandom().nextBytes(state);
     System.arraycopy(SpikeShareSet.sha256(ROOT), 0, state, 123, 32);
     for (int i = 0; i < SPIKES_SHARES.size(); i++) {
-      assertThat(givesTheKey(state, SPIKES_SHARES.get(i), i + 1)).isTrue();
+      assertThat(revealsKey(state, SPIKES_SHARES.get(i), i + 1)).isTrue();
     }
   }
 
@@ -52,17 +52,17 @@ class BareKeyHashTest {
     try (SecretBytes key = SecretBytes.copyOf(ROOT);
         ShareSet shareSet = Shamir.shareSet(key, 2, 3, new SecureRandom())) {
       List<Shard> shards = shareSet.shards(key);
-      byte[] state = stateUnder(key, shareSet, shards, directory);
+      byte[] state = initializedState(key, shareSet, shards, directory);
       for (int i = 0; i < shards.size(); i++) {
-        assertThat(givesTheKey(state, shards.get(i).value().copy(), i + 1)).as("our shard %d", i + 1).isFalse();
-        assertThat(givesTheKey(state, SPIKES_SHARES.get(i), i + 1)).as("SPIKE's shard %d", i + 1).isFalse();
+        assertThat(revealsKey(state, shards.get(i).value().copy(), i + 1)).as("our shard %d", i + 1).isFalse();
+        assertThat(revealsKey(state, SPIKES_SHARES.get(i), i + 1)).as("SPIKE's shard %d", i + 1).isFalse();
       }
       shards.forEach(Shard::close);
     }
   }
 
   /** The Raft entries and store files of a cluster that was initialized with this key. */
-  private static byte[] stateUnder(SecretBytes key, ShareSet shareSet, List<Shard> shards, Path directory)
+  private static byte[] initializedState(SecretBytes key, ShareSet shareSet, List<Shard> shards, Path directory)
       throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     try (EventStore store = EventStore.open(directory); RootKey root = new RootKey(key.duplicate(), CLUSTER, 1)) {
@@ -70,9 +70,9 @@ class BareKeyHashTest {
           .stored();
       byte[] initialize = shareSet.coefficients()
           .use(coefficients -> ClusterProposals.initialize(root, 2, commitments, coefficients, CALLER));
-      all.writeBytes(applied(store, 0, initialize));
+      all.writeBytes(apply(store, 0, initialize));
       assertThat(store.unseal(key.duplicate())).isTrue();
-      all.writeBytes(applied(store, 1, store.control().distributed(CALLER, 1)));
+      all.writeBytes(apply(store, 1, store.control().distributed(CALLER, 1)));
     }
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -82,7 +82,7 @@ class BareKeyHashTest {
     return all.toByteArray();
   }
 
-  private static byte[] applied(EventStore store, long index, byte[] proposal) throws IOException {
+  private static byte[] apply(EventStore store, long index, byte[] proposal) throws IOException {
     byte[] batch = BatchFrame.encode(1_800_000_000_000_000_000L + index, List.of(proposal));
     store.replica().apply(new RaftPosition(1, index), batch);
     assertThat(store.state().sequence()).isEqualTo(index + 1);
@@ -90,13 +90,13 @@ class BareKeyHashTest {
   }
 
   /** Tries every 32-byte window of the state as the first coefficient: key = share - index * coefficient. */
-  private static boolean givesTheKey(byte[] state, byte[] share, int index) {
-    BigInteger wanted = new BigInteger(1, ROOT);
+  private static boolean revealsKey(byte[] state, byte[] share, int index) {
+    BigInteger expected = new BigInteger(1, ROOT);
     BigInteger found = new BigInteger(1, share);
     for (int at = 0; at + 32 <= state.length; at++) {
       BigInteger guess = new BigInteger(1, Arrays.copyOfRange(state, at, at + 32));
       BigInteger key = found.subtract(guess.multiply(BigInteger.valueOf(index))).mod(P256Scalars.ORDER);
-      if (key.equals(wanted)) {
+      if (key.equals(expected)) {
         return true;
       }
     }

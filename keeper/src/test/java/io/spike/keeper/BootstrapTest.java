@@ -21,26 +21,26 @@ import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
 
-  private static final Bootstrap.Pace QUICK = new Bootstrap.Pace(Duration.ofSeconds(20), Duration.ofMillis(20),
+  private static final Bootstrap.RetryPolicy QUICK = new Bootstrap.RetryPolicy(Duration.ofSeconds(20), Duration.ofMillis(20),
       Duration.ofMillis(100));
 
   private final List<String> progress = Collections.synchronizedList(new ArrayList<>());
-  private Lab lab;
+  private KeeperFixture fixture;
   private SvidSource own;
   private List<KeeperServer> keepers;
-  private VerifyingNexus nexus;
+  private FakeNexus nexus;
 
   @BeforeEach
   void start() throws Exception {
-    lab = new Lab();
-    own = lab.bootstrap();
-    keepers = new ArrayList<>(lab.keepers(3));
-    nexus = lab.opened(new VerifyingNexus(lab, Lab.addresses(keepers), 2));
+    fixture = new KeeperFixture();
+    own = fixture.bootstrap();
+    keepers = new ArrayList<>(fixture.keepers(3));
+    nexus = fixture.manage(new FakeNexus(fixture, KeeperFixture.addresses(keepers), 2));
   }
 
   @AfterEach
   void stop() throws Exception {
-    lab.close();
+    fixture.close();
   }
 
   @Test
@@ -64,11 +64,11 @@ class BootstrapTest {
 
   @Test
   void shardsOfUnfinishedRunRequireForce() throws Exception {
-    nexus.answerWith(VerifyingNexus.Mood.LATER);
-    failsAs(Kind.UNREACHABLE, () -> runFor(Duration.ofMillis(500), false), "retry with --force");
+    nexus.setBehavior(FakeNexus.Behavior.NOT_READY);
+    assertFails(Kind.UNREACHABLE, () -> runFor(Duration.ofMillis(500), false), "retry with --force");
     byte[] left = shard(1);
-    nexus.answerWith(VerifyingNexus.Mood.HONEST);
-    failsAs(Kind.CONFLICT, () -> run(false), "Keeper 1 at " + Lab.address(keepers.getFirst()), "--force");
+    nexus.setBehavior(FakeNexus.Behavior.NORMAL);
+    assertFails(Kind.CONFLICT, () -> run(false), "Keeper 1 at " + KeeperFixture.address(keepers.getFirst()), "--force");
     assertThat(shard(1)).isEqualTo(left);
     assertThat(nexus.isInitialized()).isFalse();
     assertThat(run(true)).isEqualTo(Outcome.INITIALIZED);
@@ -96,84 +96,84 @@ class BootstrapTest {
 
   @Test
   void forceCannotReplaceShardsFromNexus() throws Exception {
-    lab.client(lab.nexus(), Lab.addresses(keepers)).contribute(1, Lab.filled(3), false);
-    failsAs(Kind.CONFLICT, () -> run(true), "Keeper 1", "cannot replace");
+    fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers)).contribute(1, KeeperFixture.filled(3), false);
+    assertFails(Kind.CONFLICT, () -> run(true), "Keeper 1", "cannot replace");
   }
 
   @Test
   void failsIfNexusAdoptedAnotherKey() throws Exception {
-    nexus.answerWith(VerifyingNexus.Mood.OVERTAKEN);
-    failsAs(Kind.CONFLICT, () -> run(false), "a different root key");
+    nexus.setBehavior(FakeNexus.Behavior.OTHER_KEY);
+    assertFails(Kind.CONFLICT, () -> run(false), "a different root key");
   }
 
   @Test
   void unreachableKeeperFailsRunUntilForcedRetry() throws Exception {
-    var addresses = Lab.addresses(keepers);
-    var run = bootstrap(own, addresses, List.of(nexus.address()), 3, Lab.TIMEOUT, false);
+    var addresses = KeeperFixture.addresses(keepers);
+    var run = bootstrap(own, addresses, List.of(nexus.address()), 3, KeeperFixture.TIMEOUT, false);
     keepers.get(1).close();
-    failsAs(Kind.UNREACHABLE, run::run, "Keeper 2", "retry with --force");
+    assertFails(Kind.UNREACHABLE, run::run, "Keeper 2", "retry with --force");
     assertThat(nexus.isInitialized()).isFalse();
-    keepers.set(1, lab.keeperAt(addresses.get(1).getPort()));
+    keepers.set(1, fixture.keeperAt(addresses.get(1).getPort()));
     assertThat(run(true)).isEqualTo(Outcome.INITIALIZED);
   }
 
   @Test
   void wrongVerificationHashIsFatal() throws Exception {
-    nexus.answerWith(VerifyingNexus.Mood.WRONG_HASH);
-    failsAs(Kind.WRONG_HASH, () -> run(false), "wrong verification hash");
+    nexus.setBehavior(FakeNexus.Behavior.WRONG_HASH);
+    assertFails(Kind.WRONG_HASH, () -> run(false), "wrong verification hash");
   }
 
   @Test
   void unreachableNexusChangesNothing() throws Exception {
-    var nowhere = Lab.nowhere();
-    failsAs(Kind.UNREACHABLE, () -> bootstrap(own, Lab.addresses(keepers), List.of(nowhere), 3, Duration.ofMillis(300),
-        false).run(), nowhere.toString(), "nothing was changed");
+    var unreachable = KeeperFixture.unusedAddress();
+    assertFails(Kind.UNREACHABLE, () -> bootstrap(own, KeeperFixture.addresses(keepers), List.of(unreachable), 3, Duration.ofMillis(300),
+        false).run(), unreachable.toString(), "nothing was changed");
     assertThat(keepers).allSatisfy(keeper -> assertThat(keeper.state().wire()).isEqualTo("empty"));
   }
 
   @Test
   void oneReachableNexusIsEnough() throws Exception {
-    var some = List.of(Lab.nowhere(), nexus.address());
-    assertThat(bootstrap(own, Lab.addresses(keepers), some, 3, Lab.TIMEOUT, false).run())
+    var some = List.of(KeeperFixture.unusedAddress(), nexus.address());
+    assertThat(bootstrap(own, KeeperFixture.addresses(keepers), some, 3, KeeperFixture.TIMEOUT, false).run())
         .isEqualTo(Outcome.INITIALIZED);
   }
 
   @Test
   void rejectsInvalidSettingsAndWrongRole() throws Exception {
-    var addresses = Lab.addresses(keepers);
+    var addresses = KeeperFixture.addresses(keepers);
     var nodes = List.of(nexus.address());
-    failsAs(Kind.CONFIGURATION, () -> bootstrap(own, addresses, nodes, 5, Lab.TIMEOUT, false).run(),
+    assertFails(Kind.CONFIGURATION, () -> bootstrap(own, addresses, nodes, 5, KeeperFixture.TIMEOUT, false).run(),
         "3 Keepers for 5 shards");
-    failsAs(Kind.CONFIGURATION, () -> bootstrap(own, addresses, List.of(), 3, Lab.TIMEOUT, false).run(),
+    assertFails(Kind.CONFIGURATION, () -> bootstrap(own, addresses, List.of(), 3, KeeperFixture.TIMEOUT, false).run(),
         "no Nexus address");
-    failsAs(Kind.WRONG_ROLE, () -> bootstrap(lab.nexus(), addresses, nodes, 3, Lab.TIMEOUT, false).run(),
+    assertFails(Kind.WRONG_ROLE, () -> bootstrap(fixture.nexus(), addresses, nodes, 3, KeeperFixture.TIMEOUT, false).run(),
         "spiffe://spike.ist/spike/nexus");
   }
 
   private Outcome run(boolean force) throws Exception {
-    return runFor(Lab.TIMEOUT, force);
+    return runFor(KeeperFixture.TIMEOUT, force);
   }
 
   private Outcome runFor(Duration timeout, boolean force) throws Exception {
-    return bootstrap(own, Lab.addresses(keepers), List.of(nexus.address()), 3, timeout, force).run();
+    return bootstrap(own, KeeperFixture.addresses(keepers), List.of(nexus.address()), 3, timeout, force).run();
   }
 
   private Bootstrap bootstrap(SvidSource identity, List<URI> keeperList, List<URI> nodes, int shares,
       Duration timeout, boolean force) {
     var settings = new Bootstrap.Settings(keeperList, nodes, shares, 2, force, timeout);
-    return new Bootstrap(identity, lab.roles, settings, progress::add, QUICK);
+    return new Bootstrap(identity, fixture.roles, settings, progress::add, QUICK);
   }
 
   private byte[] shard(int index) throws Exception {
-    try (var shard = lab.client(lab.nexus(), Lab.addresses(keepers)).shard(index).orElseThrow()) {
+    try (var shard = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers)).shard(index).orElseThrow()) {
       return shard.copy();
     }
   }
 
-  private static void failsAs(Kind kind, ThrowingCallable call, String... said) {
+  private static void assertFails(Kind kind, ThrowingCallable call, String... messageParts) {
     assertThatThrownBy(call).asInstanceOf(type(BootstrapException.class)).satisfies(failure -> {
       assertThat(failure.kind()).isEqualTo(kind);
-      assertThat(failure.getMessage()).contains(said);
+      assertThat(failure.getMessage()).contains(messageParts);
     });
   }
 }

@@ -32,7 +32,7 @@ class EncryptedShardsTest {
   void createWorkingEncrypter() throws Exception {
     encrypter = directory.resolve("encrypter");
     file = directory.resolve("shards");
-    encryptBy(WORKS);
+    writeEncrypter(WORKS);
   }
 
   @Test
@@ -56,30 +56,30 @@ class EncryptedShardsTest {
   @Test
   void failedSaveIsRetriedOnNextContribution() throws Exception {
     Path failed = directory.resolve("failed");
-    encryptBy("mkdir " + failed + " 2>/dev/null && exit 1\n" + WORKS);
-    try (Lab lab = new Lab(); SecretBytes given = Lab.filled(7)) {
-      KeeperServer keeper = keeper(lab);
-      KeeperClient nexus = lab.client(lab.nexus(), List.of(Lab.address(keeper)));
+    writeEncrypter("mkdir " + failed + " 2>/dev/null && exit 1\n" + WORKS);
+    try (KeeperFixture fixture = new KeeperFixture(); SecretBytes given = KeeperFixture.filled(7)) {
+      KeeperServer keeper = keeper(fixture);
+      KeeperClient nexus = fixture.client(fixture.nexus(), List.of(KeeperFixture.address(keeper)));
       nexus.contribute(1, given, 1, 0);
-      Awaitility.await().atMost(Lab.TIMEOUT).until(() -> Files.exists(failed));
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> Files.exists(failed));
       nexus.contribute(1, given, 1, 0);
     }
-    assertThat(opened().copy(1)).isEqualTo(shard(7));
+    assertThat(restoredShards().copy(1)).isEqualTo(shard(7));
   }
 
   @Test
   void shardOfClosedEpochIsRemovedFromFile() throws Exception {
-    try (Lab lab = new Lab(); SecretBytes old = Lab.filled(7); SecretBytes next = Lab.filled(8)) {
-      KeeperServer keeper = keeper(lab);
-      KeeperClient nexus = lab.client(lab.nexus(), List.of(Lab.address(keeper)));
+    try (KeeperFixture fixture = new KeeperFixture(); SecretBytes old = KeeperFixture.filled(7); SecretBytes next = KeeperFixture.filled(8)) {
+      KeeperServer keeper = keeper(fixture);
+      KeeperClient nexus = fixture.client(fixture.nexus(), List.of(KeeperFixture.address(keeper)));
       nexus.contribute(1, old, 1, 0);
       nexus.contribute(1, next, 2, 1);
-      Awaitility.await().atMost(Lab.TIMEOUT).until(() -> Files.exists(file) && opened().copy(1) != null
-          && opened().copy(2) != null);
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> Files.exists(file) && restoredShards().copy(1) != null
+          && restoredShards().copy(2) != null);
       nexus.contribute(1, next, 2, 0);
     }
-    assertThat(opened().copy(1)).isNull();
-    assertThat(opened().copy(2)).isEqualTo(shard(8));
+    assertThat(restoredShards().copy(1)).isNull();
+    assertThat(restoredShards().copy(2)).isEqualTo(shard(8));
   }
 
   @Test
@@ -88,14 +88,14 @@ class EncryptedShardsTest {
       held.contribute(shard(7), Contributor.BOOTSTRAP, false, 0, 0);
       encrypted.save();
     }
-    assertThat(opened().contribute(shard(8), Contributor.BOOTSTRAP, false, 0, 0)).isEqualTo(Outcome.REFUSED);
-    assertThat(opened().contribute(shard(8), Contributor.BOOTSTRAP, true, 0, 0)).isEqualTo(Outcome.REPLACED);
+    assertThat(restoredShards().contribute(shard(8), Contributor.BOOTSTRAP, false, 0, 0)).isEqualTo(Outcome.REFUSED);
+    assertThat(restoredShards().contribute(shard(8), Contributor.BOOTSTRAP, true, 0, 0)).isEqualTo(Outcome.REPLACED);
   }
 
   @Test
   void hangingEncrypterBlocksNeitherStartNorStop() throws Exception {
     Files.writeString(file, "sealed");
-    encryptBy("sleep 1000");
+    writeEncrypter("sleep 1000");
     try (HeldShards held = new HeldShards();
         EncryptedShards encrypted = new EncryptedShards(encrypter, file, held, Duration.ofMillis(50))) {
       assertThat(held.state()).isEqualTo(KeeperState.EMPTY);
@@ -105,18 +105,18 @@ class EncryptedShardsTest {
     assertThat(file).hasContent("sealed");
   }
 
-  private void encryptBy(String script) throws IOException {
+  private void writeEncrypter(String script) throws IOException {
     Files.writeString(encrypter, "#!/bin/sh\n" + script + "\n");
     Files.setPosixFilePermissions(encrypter, PosixFilePermissions.fromString("rwx------"));
   }
 
-  private KeeperServer keeper(Lab lab) throws IOException {
-    return lab.opened(KeeperServer.start(Lab.loopback(0), null, lab.identity("/spike/keeper"), lab.roles, lab.audit(),
+  private KeeperServer keeper(KeeperFixture fixture) throws IOException {
+    return fixture.manage(KeeperServer.start(KeeperFixture.loopback(0), null, fixture.identity("/spike/keeper"), fixture.roles, fixture.audit(),
         new KeeperSettings.Encrypter(encrypter, file)));
   }
 
   /** The shards that a Keeper would restore if it started now. */
-  private HeldShards opened() {
+  private HeldShards restoredShards() {
     HeldShards held = new HeldShards();
     new EncryptedShards(encrypter, file, held).close();
     return held;

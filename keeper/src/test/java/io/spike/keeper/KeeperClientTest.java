@@ -16,22 +16,22 @@ import org.junit.jupiter.api.Test;
 
 class KeeperClientTest {
 
-  private Lab lab;
+  private KeeperFixture fixture;
 
   @BeforeEach
   void start() {
-    lab = new Lab();
+    fixture = new KeeperFixture();
   }
 
   @AfterEach
   void stop() throws Exception {
-    lab.close();
+    fixture.close();
   }
 
   @Test
   void contributedShardCanBeReadBack() throws Exception {
-    var client = lab.client(lab.nexus(), Lab.addresses(lab.keepers(2)));
-    try (var shard = Lab.filled(9)) {
+    var client = fixture.client(fixture.nexus(), KeeperFixture.addresses(fixture.keepers(2)));
+    try (var shard = KeeperFixture.filled(9)) {
       assertThat(client.shard(2)).isEmpty();
       client.contribute(2, shard, false);
       assertThat(client.shard(1)).isEmpty();
@@ -43,19 +43,19 @@ class KeeperClientTest {
 
   @Test
   void callsSucceedDuringAuthorityRotation() throws Exception {
-    var source = lab.nexus();
-    var client = lab.client(source, Lab.addresses(lab.keepers(1)));
+    var source = fixture.nexus();
+    var client = fixture.client(source, KeeperFixture.addresses(fixture.keepers(1)));
     for (int round = 1; round <= 10; round++) {
-      lab.authority.rotateAuthority();
-      client.contribute(1, Lab.filled(round), false);
+      fixture.authority.rotateAuthority();
+      client.contribute(1, KeeperFixture.filled(round), false);
     }
     assertThat(source.current().generation()).isGreaterThan(10);
   }
 
   @Test
   void closeRemovesOnlyIdentityListener() {
-    try (var source = lab.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"))) {
-      var client = new KeeperClient(source, lab.roles, List.of(URI.create("https://127.0.0.1:1")));
+    try (var source = fixture.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"))) {
+      var client = new KeeperClient(source, fixture.roles, List.of(URI.create("https://127.0.0.1:1")));
       source.rotate();
       assertThat(source.listeners()).isEqualTo(1);
       client.close();
@@ -65,36 +65,36 @@ class KeeperClientTest {
 
   @Test
   void rejectsServerWithoutKeeperIdentity() throws Exception {
-    var impostor = lab
-        .opened(KeeperServer.start(Lab.loopback(0), null, lab.identity("/spike/nexus/x"), lab.roles, lab.audit()));
-    var client = lab.client(lab.nexus(), List.of(Lab.address(impostor)));
-    failsAs(Kind.UNREACHABLE, () -> client.contribute(1, Lab.filled(1), false));
+    var impostor = fixture
+        .manage(KeeperServer.start(KeeperFixture.loopback(0), null, fixture.identity("/spike/nexus/x"), fixture.roles, fixture.audit()));
+    var client = fixture.client(fixture.nexus(), List.of(KeeperFixture.address(impostor)));
+    assertFails(Kind.UNREACHABLE, () -> client.contribute(1, KeeperFixture.filled(1), false));
     assertThat(impostor.state().wire()).isEqualTo("empty");
   }
 
   @Test
   void failuresReportKindAndAddress() throws Exception {
-    var addresses = List.of(Lab.address(lab.keeper()), Lab.nowhere());
-    var bootstrap = lab.client(lab.bootstrap(), addresses);
-    bootstrap.contribute(1, Lab.filled(1), false);
-    failsAs(Kind.HOLDS_ANOTHER, () -> bootstrap.contribute(1, Lab.filled(2), false));
-    failsAs(Kind.REFUSED, () -> bootstrap.shard(1));
-    failsAs(Kind.UNREACHABLE, () -> bootstrap.contribute(2, Lab.filled(1), false));
-    var pilot = lab.client(lab.identity("/spike/pilot/role/superuser"), addresses);
-    failsAs(Kind.UNREACHABLE, () -> pilot.shard(1));
+    var addresses = List.of(KeeperFixture.address(fixture.keeper()), KeeperFixture.unusedAddress());
+    var bootstrap = fixture.client(fixture.bootstrap(), addresses);
+    bootstrap.contribute(1, KeeperFixture.filled(1), false);
+    assertFails(Kind.HOLDS_ANOTHER, () -> bootstrap.contribute(1, KeeperFixture.filled(2), false));
+    assertFails(Kind.REFUSED, () -> bootstrap.shard(1));
+    assertFails(Kind.UNREACHABLE, () -> bootstrap.contribute(2, KeeperFixture.filled(1), false));
+    var pilot = fixture.client(fixture.identity("/spike/pilot/role/superuser"), addresses);
+    assertFails(Kind.UNREACHABLE, () -> pilot.shard(1));
   }
 
   @Test
   void rejectsInvalidKeeperAddresses() {
-    var source = lab.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"));
-    lab.opened(source);
+    var source = fixture.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"));
+    fixture.manage(source);
     for (var bad : List.of(List.<URI>of(), List.of(URI.create("http://a")), List.of(URI.create("a:1")),
         List.of(URI.create("https://a"), URI.create("https://a")))) {
-      assertThatIllegalArgumentException().isThrownBy(() -> new KeeperClient(source, lab.roles, bad));
+      assertThatIllegalArgumentException().isThrownBy(() -> new KeeperClient(source, fixture.roles, bad));
     }
   }
 
-  private static void failsAs(Kind kind, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
+  private static void assertFails(Kind kind, org.assertj.core.api.ThrowableAssert.ThrowingCallable call) {
     assertThatThrownBy(call).isInstanceOf(IOException.class).asInstanceOf(type(KeeperException.class))
         .satisfies(failure -> {
           assertThat(failure.kind()).isEqualTo(kind);

@@ -31,36 +31,36 @@ class KeeperMainIT {
 
   @TempDir
   private Path directory;
-  private Lab lab;
+  private KeeperFixture fixture;
   private DevWorkloadApi workloadApi;
   private Registrations registrations;
 
   @BeforeEach
   void start() throws Exception {
-    lab = new Lab();
-    workloadApi = lab.opened(DevWorkloadApi.start(lab.authority, true));
+    fixture = new KeeperFixture();
+    workloadApi = fixture.manage(DevWorkloadApi.start(fixture.authority, true));
     registrations = Registrations.everyone(SpiffeId.parse("spiffe://spike.ist/spike/keeper"));
     workloadApi.listen(directory.resolve("api.sock"), registrations);
   }
 
   @AfterEach
   void stop() throws Exception {
-    lab.close();
+    fixture.close();
   }
 
   @Test
   void servesUntilSigterm() throws Exception {
-    int port = Lab.nowhere().getPort();
+    int port = KeeperFixture.unusedAddress().getPort();
     var keeper = spawn("--listen", "127.0.0.1:" + port);
     try {
-      Awaitility.await().atMost(Lab.TIMEOUT).until(() -> said().contains("ready keeper"));
-      assertThat(said()).contains("role NEXUS is spiffe://spike.ist/spike/nexus", "role BOOTSTRAP is ");
-      var client = lab.client(lab.nexus(), List.of(URI.create("https://127.0.0.1:" + port)));
-      client.contribute(1, Lab.filled(1), false);
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> stderr().contains("ready keeper"));
+      assertThat(stderr()).contains("role NEXUS is spiffe://spike.ist/spike/nexus", "role BOOTSTRAP is ");
+      var client = fixture.client(fixture.nexus(), List.of(URI.create("https://127.0.0.1:" + port)));
+      client.contribute(1, KeeperFixture.filled(1), false);
       assertThat(client.shard(1)).isPresent();
       keeper.destroy();
       assertThat(keeper.waitFor(30, TimeUnit.SECONDS)).isTrue();
-      assertThat(said()).contains("stopped");
+      assertThat(stderr()).contains("stopped");
     } finally {
       keeper.destroyForcibly();
     }
@@ -91,13 +91,13 @@ class KeeperMainIT {
     try {
       assertThat(keeper.waitFor(30, TimeUnit.SECONDS)).isTrue();
       assertThat(keeper.exitValue()).isEqualTo(status);
-      return said();
+      return stderr();
     } finally {
       keeper.destroyForcibly();
     }
   }
 
-  private String said() throws IOException {
+  private String stderr() throws IOException {
     return Files.readString(directory.resolve("stderr"), StandardCharsets.UTF_8);
   }
 

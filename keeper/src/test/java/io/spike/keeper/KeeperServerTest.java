@@ -22,7 +22,7 @@ class KeeperServerTest {
   private static final String SHARD = "/v1/store/shard";
   private static final String BAD = "{\"err\":\"api_bad_request\"}";
 
-  private Lab lab;
+  private KeeperFixture fixture;
   private KeeperServer keeper;
   private URI base;
   private HttpClient nexus;
@@ -30,24 +30,24 @@ class KeeperServerTest {
 
   @BeforeEach
   void start() throws Exception {
-    lab = new Lab();
-    keeper = lab.keeper();
-    base = Lab.address(keeper);
-    nexus = lab.http(lab.nexus());
-    bootstrap = lab.http(lab.bootstrap());
+    fixture = new KeeperFixture();
+    keeper = fixture.keeper();
+    base = KeeperFixture.address(keeper);
+    nexus = fixture.http(fixture.nexus());
+    bootstrap = fixture.http(fixture.bootstrap());
   }
 
   @AfterEach
   void stop() throws Exception {
-    lab.close();
+    fixture.close();
   }
 
   @Test
   void shardResponseMatchesSpikeWireFormat() throws Exception {
-    var taken = Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
+    var taken = KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1));
     assertThat(taken.statusCode()).isEqualTo(200);
     assertThat(taken.body()).isEqualTo("{}");
-    var given = Lab.post(nexus, base, SHARD, "{}");
+    var given = KeeperFixture.post(nexus, base, SHARD, "{}");
     assertThat(given.statusCode()).isEqualTo(200);
     assertThat(given.body()).isEqualTo("{\"shard\":[" + numbers(1) + "],\"Err\":\"\"}");
     assertThat(given.headers().firstValue("Content-Type")).hasValue("application/json");
@@ -58,44 +58,44 @@ class KeeperServerTest {
 
   @Test
   void nonNumericRootEpochIsRejected() throws Exception {
-    Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
+    KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1));
     for (var header : new String[]{"X-Spike-Root-Epoch", "X-Spike-Kept-Root-Epoch"}) {
-      var answer = nexus.send(HttpRequest.newBuilder(base.resolve(CONTRIBUTE)).header(header, "two")
+      var response = nexus.send(HttpRequest.newBuilder(base.resolve(CONTRIBUTE)).header(header, "two")
           .POST(HttpRequest.BodyPublishers.ofString(shard(2))).build(), HttpResponse.BodyHandlers.ofString());
-      assertThat(answer.statusCode()).as(header).isEqualTo(400);
-      assertThat(answer.body()).isEqualTo(BAD);
+      assertThat(response.statusCode()).as(header).isEqualTo(400);
+      assertThat(response.body()).isEqualTo(BAD);
     }
-    assertThat(Lab.post(nexus, base, SHARD, "{}").body()).contains(numbers(1));
+    assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(1));
   }
 
   @Test
   void readFromEmptyKeeperReturns400() throws Exception {
-    var answer = Lab.post(nexus, base, SHARD, "{}");
-    assertThat(answer.statusCode()).isEqualTo(400);
-    assertThat(answer.body()).isEqualTo("{\"shard\":null,\"Err\":\"api_bad_request\"}");
+    var response = KeeperFixture.post(nexus, base, SHARD, "{}");
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).isEqualTo("{\"shard\":null,\"Err\":\"api_bad_request\"}");
   }
 
   @Test
   void malformedShardIsRejected() throws Exception {
-    Lab.post(nexus, base, CONTRIBUTE, shard(1));
+    KeeperFixture.post(nexus, base, CONTRIBUTE, shard(1));
     String zeros = IntStream.range(0, 32).mapToObj(_ -> "0").collect(Collectors.joining(","));
     for (var body : new String[]{"", "{", "[]", "{\"shard\":null}", "{}", "null", "{\"shard\":[" + zeros + "]}",
         "{\"shard\":[256]}", "{\"shard\":\"AQ==\"}", "{\"shard\":[1]} x"}) {
-      var answer = Lab.post(nexus, base, CONTRIBUTE, body);
-      assertThat(answer.statusCode()).as(body).isEqualTo(400);
-      assertThat(answer.body()).as(body).isEqualTo(BAD);
+      var response = KeeperFixture.post(nexus, base, CONTRIBUTE, body);
+      assertThat(response.statusCode()).as(body).isEqualTo(400);
+      assertThat(response.body()).as(body).isEqualTo(BAD);
     }
-    assertThat(Lab.post(nexus, base, SHARD, "{}").body()).contains(numbers(1));
+    assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(1));
   }
 
   @Test
   void unknownRoutesActionsAndMethodsAreBadRequests() throws Exception {
     for (var route : new String[]{"/", "/v1/store/shards", SHARD + "/", CONTRIBUTE + "?action=get",
         "/V1/STORE/SHARD"}) {
-      var answer = Lab.post(nexus, base, route, "{}");
-      assertThat(answer.statusCode()).as(route).isEqualTo(400);
-      assertThat(answer.body()).as(route).isEqualTo(BAD);
-      assertThat(answer.headers().firstValue("X-Spike-Message")).hasValue("unknown route POST " + route);
+      var response = KeeperFixture.post(nexus, base, route, "{}");
+      assertThat(response.statusCode()).as(route).isEqualTo(400);
+      assertThat(response.body()).as(route).isEqualTo(BAD);
+      assertThat(response.headers().firstValue("X-Spike-Message")).hasValue("unknown route POST " + route);
     }
     var get = nexus.send(HttpRequest.newBuilder(base.resolve(SHARD)).build(), HttpResponse.BodyHandlers.ofString());
     assertThat(get.statusCode()).isEqualTo(400);
@@ -104,68 +104,68 @@ class KeeperServerTest {
 
   @Test
   void bootstrapCannotReadShard() throws Exception {
-    Lab.post(nexus, base, CONTRIBUTE, shard(1));
-    var answer = Lab.post(bootstrap, base, SHARD, "{}");
-    assertThat(answer.statusCode()).isEqualTo(401);
-    assertThat(answer.body()).isEqualTo("{\"shard\":null,\"Err\":\"access_unauthorized\"}");
+    KeeperFixture.post(nexus, base, CONTRIBUTE, shard(1));
+    var response = KeeperFixture.post(bootstrap, base, SHARD, "{}");
+    assertThat(response.statusCode()).isEqualTo(401);
+    assertThat(response.body()).isEqualTo("{\"shard\":null,\"Err\":\"access_unauthorized\"}");
   }
 
   @Test
   void handshakeAcceptsOnlyNexusAndBootstrap() {
     for (var path : new String[]{"/spike/keeper", "/spike/pilot/role/superuser", "/spike/nexus2", "/workload"}) {
-      var stranger = lab.http(lab.identity(path));
-      assertThatIOException().as(path).isThrownBy(() -> Lab.post(stranger, base, SHARD, "{}"));
+      var outsider = fixture.http(fixture.identity(path));
+      assertThatIOException().as(path).isThrownBy(() -> KeeperFixture.post(outsider, base, SHARD, "{}"));
     }
   }
 
   @Test
   void idBelowRolePathHasThatRole() throws Exception {
-    var replica = lab.http(lab.identity("/spike/nexus/nexus-1"));
-    assertThat(Lab.post(replica, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
+    var replica = fixture.http(fixture.identity("/spike/nexus/nexus-1"));
+    assertThat(KeeperFixture.post(replica, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
   }
 
   @Test
   void bodyAbove64KibReturns413() throws Exception {
-    var answer = Lab.post(nexus, base, CONTRIBUTE, "{\"shard\":[1]}" + " ".repeat(KeeperServer.MAX_BODY_BYTES));
-    assertThat(answer.statusCode()).isEqualTo(413);
-    assertThat(answer.body()).isEqualTo(BAD);
-    assertThat(answer.headers().firstValue("X-Spike-Message").orElseThrow()).contains("65536");
+    var response = KeeperFixture.post(nexus, base, CONTRIBUTE, "{\"shard\":[1]}" + " ".repeat(KeeperServer.MAX_BODY_BYTES));
+    assertThat(response.statusCode()).isEqualTo(413);
+    assertThat(response.body()).isEqualTo(BAD);
+    assertThat(response.headers().firstValue("X-Spike-Message").orElseThrow()).contains("65536");
     assertThat(keeper.state().wire()).isEqualTo("empty");
   }
 
   @Test
   void forcedBootstrapReplacesOnlyBootstrapShards() throws Exception {
-    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
-    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).as("same shard again").isEqualTo(200);
-    var refused = Lab.post(bootstrap, base, CONTRIBUTE, shard(2));
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).as("same shard again").isEqualTo(200);
+    var refused = KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2));
     assertThat(refused.statusCode()).isEqualTo(409);
     assertThat(refused.body()).isEqualTo("{\"err\":\"entity_exists\"}");
-    assertThat(Lab.post(nexus, base, SHARD, "{}").body()).contains(numbers(1));
+    assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(1));
 
-    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode()).isEqualTo(200);
-    assertThat(Lab.post(nexus, base, SHARD, "{}").body()).contains(numbers(2));
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode()).isEqualTo(200);
+    assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(2));
 
-    assertThat(Lab.post(nexus, base, CONTRIBUTE, shard(3)).statusCode()).isEqualTo(200);
-    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(4), "X-Spike-Force", "true").statusCode()).isEqualTo(409);
-    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(3)).statusCode()).isEqualTo(200);
-    assertThat(Lab.post(nexus, base, SHARD, "{}").body()).contains(numbers(3));
+    assertThat(KeeperFixture.post(nexus, base, CONTRIBUTE, shard(3)).statusCode()).isEqualTo(200);
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(4), "X-Spike-Force", "true").statusCode()).isEqualTo(409);
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(3)).statusCode()).isEqualTo(200);
+    assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(3));
   }
 
   @Test
   void forceCannotReplaceShardConfirmedByNexus() throws Exception {
-    Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
-    Lab.post(nexus, base, CONTRIBUTE, shard(1));
-    assertThat(Lab.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode()).isEqualTo(409);
+    KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1));
+    KeeperFixture.post(nexus, base, CONTRIBUTE, shard(1));
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode()).isEqualTo(409);
   }
 
   @Test
   void removedBundleRejectsPeerOnOpenConnection() throws Exception {
-    var source = lab.authority.svidSource(io.spike.identity.SpiffeId.parse("spiffe://spike.ist/spike/keeper"));
-    lab.opened(source);
-    var guarded = lab.opened(KeeperServer.start(Lab.loopback(0), null, source, lab.roles, lab.audit()));
-    assertThat(Lab.post(nexus, Lab.address(guarded), CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
+    var source = fixture.authority.svidSource(io.spike.identity.SpiffeId.parse("spiffe://spike.ist/spike/keeper"));
+    fixture.manage(source);
+    var guarded = fixture.manage(KeeperServer.start(KeeperFixture.loopback(0), null, source, fixture.roles, fixture.audit()));
+    assertThat(KeeperFixture.post(nexus, KeeperFixture.address(guarded), CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
     source.replaceBundles(java.util.Map.of());
-    assertThat(Lab.post(nexus, Lab.address(guarded), SHARD, "{}").statusCode()).isEqualTo(401);
+    assertThat(KeeperFixture.post(nexus, KeeperFixture.address(guarded), SHARD, "{}").statusCode()).isEqualTo(401);
   }
 
   @Test
@@ -175,7 +175,7 @@ class KeeperServerTest {
       var health = URI.create("http://127.0.0.1:" + keeper.healthPort() + "/health");
       var request = HttpRequest.newBuilder(health).build();
       assertThat(plain.send(request, HttpResponse.BodyHandlers.ofString()).body()).isEqualTo("{\"state\":\"empty\"}");
-      Lab.post(nexus, base, CONTRIBUTE, shard(1));
+      KeeperFixture.post(nexus, base, CONTRIBUTE, shard(1));
       assertThat(plain.send(request, HttpResponse.BodyHandlers.ofString()).body())
           .isEqualTo("{\"state\":\"holds-shard\"}");
       var metrics = plain.send(HttpRequest.newBuilder(health.resolve("/metrics")).build(),
@@ -184,10 +184,10 @@ class KeeperServerTest {
       assertThat(metrics.body()).endsWith("\nspike_audit_stream_dropped_total 0\n");
       var end = metrics.body().replaceFirst("(?s).*\nspike_svid_expiry_seconds (\\d+)\n.*", "$1");
       assertThat(Instant.ofEpochSecond(Long.parseLong(end))).isBetween(Instant.now(),
-          Instant.now().plus(lab.authority.svidLife()).plusSeconds(1));
+          Instant.now().plus(fixture.authority.svidLife()).plusSeconds(1));
       var lifetime = metrics.body().replaceFirst("(?s).*\nspike_svid_lifetime_seconds (\\d+)\n.*", "$1");
-      assertThat(Long.parseLong(lifetime)).isBetween(lab.authority.svidLife().toSeconds(),
-          lab.authority.svidLife().plusHours(1).toSeconds());
+      assertThat(Long.parseLong(lifetime)).isBetween(fixture.authority.svidLife().toSeconds(),
+          fixture.authority.svidLife().plusHours(1).toSeconds());
       var shard = HttpRequest.newBuilder(health.resolve(SHARD)).POST(HttpRequest.BodyPublishers.ofString("{}")).build();
       assertThat(plain.send(shard, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(404);
     }
@@ -198,7 +198,7 @@ class KeeperServerTest {
     try (var plain = HttpClient.newHttpClient()) {
       var ready = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + keeper.healthPort() + "/ready")).build();
       assertThat(plain.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(503);
-      Lab.post(bootstrap, base, CONTRIBUTE, shard(1));
+      KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1));
       assertThat(plain.send(ready, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(200);
     }
   }
@@ -208,13 +208,13 @@ class KeeperServerTest {
     byte[] shard = new byte[32];
     shard[0] = 1;
     try (var before = new HeldShards(); var restarted = new HeldShards()) {
-      before.contribute(shard, HeldShards.Contributor.NEXUS, false, 1, HeldShards.UNNAMED);
+      before.contribute(shard, HeldShards.Contributor.NEXUS, false, 1, HeldShards.NO_EPOCH);
       restarted.restore(before.all());
       assertThat(restarted.isCurrent()).isFalse();
-      restarted.requested(1);
+      restarted.recordRequest(1);
       assertThat(restarted.isCurrent()).isTrue();
-      restarted.requested(2);
-      restarted.requested(1);
+      restarted.recordRequest(2);
+      restarted.recordRequest(1);
       assertThat(restarted.isCurrent()).isFalse();
       restarted.contribute(shard, HeldShards.Contributor.NEXUS, false, 2, 1);
       assertThat(restarted.isCurrent()).isTrue();
@@ -223,7 +223,7 @@ class KeeperServerTest {
 
   @Test
   void errorNamesPortInUse() {
-    assertThatThrownBy(() -> lab.keeperAt(keeper.port())).isInstanceOf(IOException.class)
+    assertThatThrownBy(() -> fixture.keeperAt(keeper.port())).isInstanceOf(IOException.class)
         .hasMessageContaining(":" + keeper.port()).hasMessageContaining("already in use");
   }
 

@@ -54,31 +54,31 @@ class KeeperSettingsTest {
 
   @Test
   void rejectsOnlyUnknownKeeperVariables() throws Exception {
-    refused("unknown variable 'SPIKE_KEEPER_BOGUS'", Map.of("SPIKE_KEEPER_BOGUS", "1"));
+    assertRejected("unknown variable 'SPIKE_KEEPER_BOGUS'", Map.of("SPIKE_KEEPER_BOGUS", "1"));
     KeeperSettings.parse(List.of(), Map.of("SPIKE_KEEPER_0_SERVICE_HOST", "10.0.0.1", "SPIKE_KEEPER_PORT_8443_TCP",
         "tcp://x", "SPIKE_NEXUS_KEEPER_PEERS", "https://a:1", "BOGUS", "1"));
   }
 
   @Test
   void errorsNameInvalidSetting() {
-    refused("unknown flag '--lisen'", MIN, "--lisen", ":1");
-    refused("unknown flag 'start'", MIN, "start");
-    refused("flag --listen requires a value", MIN, "--listen");
-    refused("flag --listen is given more than once", MIN, "--listen", ":1", "--listen=:2");
-    refused("--listen is 'localhost:'; expected :port or host:port", MIN, "--listen", "localhost:");
-    refused("--listen is ':70000'; expected :port or host:port", MIN, "--listen=:70000");
-    refused("SPIKE_KEEPER_HEALTH_PORT is 'x'; expected :port or host:port",
+    assertRejected("unknown flag '--lisen'", MIN, "--lisen", ":1");
+    assertRejected("unknown flag 'start'", MIN, "start");
+    assertRejected("flag --listen requires a value", MIN, "--listen");
+    assertRejected("flag --listen is given more than once", MIN, "--listen", ":1", "--listen=:2");
+    assertRejected("--listen is 'localhost:'; expected :port or host:port", MIN, "--listen", "localhost:");
+    assertRejected("--listen is ':70000'; expected :port or host:port", MIN, "--listen=:70000");
+    assertRejected("SPIKE_KEEPER_HEALTH_PORT is 'x'; expected :port or host:port",
         Map.of("SPIKE_KEEPER_HEALTH_PORT", "x"));
-    refused("SPIKE_SPIFFE_SOURCE_TIMEOUT: 'soon' is not a valid duration",
+    assertRejected("SPIKE_SPIFFE_SOURCE_TIMEOUT: 'soon' is not a valid duration",
         Map.of("SPIKE_SPIFFE_SOURCE_TIMEOUT", "soon"));
-    refused("SPIKE_DEVELOPMENT is 'yes', not true or false", Map.of("SPIKE_DEVELOPMENT", "yes"));
-    refused("SPIKE_SYSTEM_LOG_LEVEL is 'loud', not DEBUG, INFO, WARN or ERROR",
+    assertRejected("SPIKE_DEVELOPMENT is 'yes', not true or false", Map.of("SPIKE_DEVELOPMENT", "yes"));
+    assertRejected("SPIKE_SYSTEM_LOG_LEVEL is 'loud', not DEBUG, INFO, WARN or ERROR",
         Map.of("SPIKE_SYSTEM_LOG_LEVEL", "loud"));
-    refused("SPIKE_TRUST_ROOT_NEXUS has an empty element",
+    assertRejected("SPIKE_TRUST_ROOT_NEXUS has an empty element",
         Map.of("SPIFFE_ENDPOINT_SOCKET", "unix:///s", "SPIKE_TRUST_ROOT_NEXUS", "a.b,,c.d"));
   }
 
-  private static void refused(String message, Map<String, String> environment, String... arguments) {
+  private static void assertRejected(String message, Map<String, String> environment, String... arguments) {
     assertThatThrownBy(() -> KeeperSettings.parse(List.of(arguments), environment)).isInstanceOf(ConfigException.class)
         .hasMessageStartingWith(message);
   }

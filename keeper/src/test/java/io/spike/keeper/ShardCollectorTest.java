@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class ShardCollectorTest {
 
-  private Lab lab;
+  private KeeperFixture fixture;
   private List<URI> addresses;
   private KeeperClient client;
   private SecretBytes key;
@@ -26,24 +26,24 @@ class ShardCollectorTest {
 
   @BeforeEach
   void start() throws Exception {
-    lab = new Lab();
-    addresses = new ArrayList<>(Lab.addresses(lab.keepers(3)));
-    addresses.add(Lab.nowhere());
-    client = lab.client(lab.nexus(), addresses);
-    key = lab.opened(Shamir.newKey(Lab.RANDOM));
-    shards = Shamir.shareSet(key, 2, 4, Lab.RANDOM).shards(key);
+    fixture = new KeeperFixture();
+    addresses = new ArrayList<>(KeeperFixture.addresses(fixture.keepers(3)));
+    addresses.add(KeeperFixture.unusedAddress());
+    client = fixture.client(fixture.nexus(), addresses);
+    key = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
+    shards = Shamir.shareSet(key, 2, 4, KeeperFixture.RANDOM).shards(key);
     shareSet = commitments(shards);
   }
 
   @AfterEach
   void stop() throws Exception {
-    lab.close();
+    fixture.close();
   }
 
   @Test
   void recoversKeyAndReportsKeeperStates() throws Exception {
-    give(1, shards.get(0));
-    give(3, shards.get(2));
+    contribute(1, shards.get(0));
+    contribute(3, shards.get(2));
     try (var collector = collector(List.of(shareSet)); var found = collector.attempt(this::isKey).orElseThrow()) {
       assertThat(isKey(found)).isTrue();
       assertThat(states(collector)).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.EMPTY,
@@ -54,24 +54,24 @@ class ShardCollectorTest {
 
   @Test
   void staleAndDuplicateShardsDoNotCount() throws Exception {
-    var stale = Shamir.shareSet(key, 2, 4, Lab.RANDOM).shards(key);
-    give(1, stale.get(0));
-    give(2, shards.get(1));
-    give(3, shards.get(1));
+    var stale = Shamir.shareSet(key, 2, 4, KeeperFixture.RANDOM).shards(key);
+    contribute(1, stale.get(0));
+    contribute(2, shards.get(1));
+    contribute(3, shards.get(1));
     try (var collector = collector(List.of(shareSet))) {
       assertThat(collector.attempt(this::isKey)).isEmpty();
       assertThat(states(collector)).containsExactly(KeeperState.WRONG_SHARD, KeeperState.HOLDS_SHARD,
           KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE);
       assertThat(collector.status().keepers().getFirst().detail()).contains("Keeper 1").contains("root epoch 1");
-      give(1, shards.get(0));
+      contribute(1, shards.get(0));
       assertThat(collector.attempt(this::isKey)).isPresent();
     }
   }
 
   @Test
   void shardIndexComesFromCommitmentNotKeeper() throws Exception {
-    give(1, shards.get(2));
-    give(2, shards.get(0));
+    contribute(1, shards.get(2));
+    contribute(2, shards.get(0));
     try (var collector = collector(List.of(shareSet))) {
       assertThat(collector.attempt(this::isKey)).isPresent();
     }
@@ -79,9 +79,9 @@ class ShardCollectorTest {
 
   @Test
   void triesAllCombinationsWithoutCommitments() throws Exception {
-    give(1, new Shard(1, Lab.filled(5)));
-    give(2, shards.get(1));
-    give(3, shards.get(2));
+    contribute(1, new Shard(1, KeeperFixture.filled(5)));
+    contribute(2, shards.get(1));
+    contribute(3, shards.get(2));
     try (var collector = collector(List.of())) {
       assertThat(collector.attempt(_ -> false)).isEmpty();
       var found = collector.attempt(this::isKey);
@@ -92,8 +92,8 @@ class ShardCollectorTest {
 
   @Test
   void invalidScalarIsReportedAndSkipped() throws Exception {
-    give(1, new Shard(1, Lab.filled(0xff)));
-    give(2, shards.get(1));
+    contribute(1, new Shard(1, KeeperFixture.filled(0xff)));
+    contribute(2, shards.get(1));
     try (var collector = collector(List.of())) {
       assertThat(collector.attempt(_ -> true)).isEmpty();
       assertThat(states(collector).getFirst()).isEqualTo(KeeperState.WRONG_SHARD);
@@ -102,13 +102,13 @@ class ShardCollectorTest {
 
   @Test
   void collectedShardSurvivesKeeperOutage() throws Exception {
-    var fleeting = lab.keeper();
-    var two = List.of(Lab.address(fleeting), addresses.get(1));
-    var pair = lab.client(lab.nexus(), two);
+    var temporary = fixture.keeper();
+    var two = List.of(KeeperFixture.address(temporary), addresses.get(1));
+    var pair = fixture.client(fixture.nexus(), two);
     pair.contribute(1, shards.get(0).value(), false);
     try (var collector = new ShardCollector(pair, 2, () -> List.of(shareSet))) {
       assertThat(collector.attempt(this::isKey)).isEmpty();
-      fleeting.close();
+      temporary.close();
       pair.contribute(2, shards.get(1).value(), false);
       assertThat(collector.attempt(this::isKey)).isPresent();
       assertThat(states(collector)).containsExactly(KeeperState.UNREACHABLE, KeeperState.HOLDS_SHARD);
@@ -117,8 +117,8 @@ class ShardCollectorTest {
 
   @Test
   void recoversKeyOfEitherShareSetDuringRotation() throws Exception {
-    var nextKey = lab.opened(Shamir.newKey(Lab.RANDOM));
-    var nextShareSet = lab.opened(Shamir.shareSet(nextKey, 2, 3, Lab.RANDOM));
+    var nextKey = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
+    var nextShareSet = fixture.manage(Shamir.shareSet(nextKey, 2, 3, KeeperFixture.RANDOM));
     var nextShards = nextShareSet.shards(nextKey);
     var next = ShareCommitments.of(new byte[16], 2, 2, nextShards.stream().map(Shard::value).toList());
     try (var collector = collector(List.of(next, shareSet))) {
@@ -140,12 +140,12 @@ class ShardCollectorTest {
   void collectRetriesUntilThresholdIsReached() throws Exception {
     try (var collector = collector(List.of(shareSet)); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var found = threads.submit(() -> collector.collect(this::isKey));
-      Awaitility.await().atMost(Lab.TIMEOUT)
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT)
           .until(() -> collector.status().rounds() >= 1 && collector.status().next().isPresent());
       assertThat(found).isNotDone();
-      give(1, shards.get(0));
-      give(2, shards.get(1));
-      collector.hurry();
+      contribute(1, shards.get(0));
+      contribute(2, shards.get(1));
+      collector.retryNow();
       assertThat(isKey(found.get(30, TimeUnit.SECONDS))).isTrue();
       assertThat(collector.status().next()).isEmpty();
     }
@@ -159,7 +159,7 @@ class ShardCollectorTest {
     return key.use(candidate::matches);
   }
 
-  private void give(int keeper, Shard shard) throws Exception {
+  private void contribute(int keeper, Shard shard) throws Exception {
     client.contribute(keeper, shard.value(), false);
   }
 
@@ -168,6 +168,6 @@ class ShardCollectorTest {
   }
 
   static ShareCommitments commitments(List<Shard> shards) {
-    return ShareCommitments.of(Lab.CLUSTER_ID, 1, 2, shards.stream().map(Shard::value).toList());
+    return ShareCommitments.of(KeeperFixture.CLUSTER_ID, 1, 2, shards.stream().map(Shard::value).toList());
   }
 }

@@ -21,7 +21,7 @@ class ShardReconcilerTest {
   private static final Duration NEVER = Duration.ofDays(1);
 
   private final AtomicInteger evaluations = new AtomicInteger();
-  private Lab lab;
+  private KeeperFixture fixture;
   private List<KeeperServer> keepers;
   private KeeperClient client;
   private SecretBytes key;
@@ -30,23 +30,23 @@ class ShardReconcilerTest {
 
   @BeforeEach
   void start() throws Exception {
-    lab = new Lab();
-    keepers = new ArrayList<>(lab.keepers(3));
-    client = lab.client(lab.nexus(), Lab.addresses(keepers));
-    key = lab.opened(Shamir.newKey(Lab.RANDOM));
-    shareSet = lab.opened(Shamir.shareSet(key, 2, 3, Lab.RANDOM));
+    fixture = new KeeperFixture();
+    keepers = new ArrayList<>(fixture.keepers(3));
+    client = fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers));
+    key = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
+    shareSet = fixture.manage(Shamir.shareSet(key, 2, 3, KeeperFixture.RANDOM));
     commitments = ShardCollectorTest.commitments(shareSet.shards(key));
   }
 
   @AfterEach
   void stop() throws Exception {
-    lab.close();
+    fixture.close();
   }
 
   /** Follows the phases of a root key rotation. */
   @Test
   void rotationKeepsOldShardsUntilEpochCloses() throws Exception {
-    try (var first = care()) {
+    try (var first = newReconciler()) {
       assertThat(first.distribute()).isTrue();
     }
     var old = new ShardReconciler.Distribution(commitments, () -> shareSet.shards(key));
@@ -55,35 +55,35 @@ class ShardReconcilerTest {
     restart(1);
     try (var both = new ShardReconciler(client, List.of(old, fresh), 0, NEVER)) {
       assertThat(both.inspect()).as("includes a Keeper that restarted empty").isTrue();
-      holdsEverywhere(1, commitments);
-      holdsEverywhere(2, next);
+      assertAllKeepersHold(1, commitments);
+      assertAllKeepersHold(2, next);
       restart(2);
       assertThat(both.inspect()).isTrue();
-      holdsEverywhere(1, commitments);
-      holdsEverywhere(2, next);
+      assertAllKeepersHold(1, commitments);
+      assertAllKeepersHold(2, next);
     }
     try (var distributed = new ShardReconciler(client, List.of(fresh), 1, NEVER)) {
       assertThat(distributed.distribute()).isTrue();
-      holdsEverywhere(1, commitments);
+      assertAllKeepersHold(1, commitments);
     }
     try (var closed = new ShardReconciler(client, fresh, NEVER)) {
       assertThat(closed.distribute()).isTrue();
-      holdsEverywhere(2, next);
+      assertAllKeepersHold(2, next);
       for (int index = 1; index <= 3; index++) {
         assertThat(client.shard(index, 1)).as("keeper %d", index).isEmpty();
       }
     }
-    try (var ofAnotherTime = care()) {
-      assertThat(ofAnotherTime.inspect()).as("a stale leader that missed the rotation").isFalse();
-      holdsEverywhere(2, next);
+    try (var stale = newReconciler()) {
+      assertThat(stale.inspect()).as("a stale leader that missed the rotation").isFalse();
+      assertAllKeepersHold(2, next);
     }
   }
 
   @Test
   void singleSlotKeeperGetsOnlyNewShard() throws Exception {
-    var single = lab.opened(new SingleSlotKeeper(lab));
-    var mixed = lab.client(lab.nexus(), List.of(single.address(), Lab.address(keepers.get(1)),
-        Lab.address(keepers.get(2))));
+    var single = fixture.manage(new SingleSlotKeeper(fixture));
+    var mixed = fixture.client(fixture.nexus(), List.of(single.address(), KeeperFixture.address(keepers.get(1)),
+        KeeperFixture.address(keepers.get(2))));
     var old = new ShardReconciler.Distribution(commitments, () -> shareSet.shards(key));
     var fresh = secondShareSet();
     try (var first = new ShardReconciler(mixed, old, NEVER)) {
@@ -103,24 +103,24 @@ class ShardReconcilerTest {
 
   @Test
   void singleSlotKeeperKeepsShardWhileAnotherHasNone() throws Exception {
-    var slots = List.of(lab.opened(new SingleSlotKeeper(lab)), lab.opened(new SingleSlotKeeper(lab)),
-        lab.opened(new SingleSlotKeeper(lab)));
-    var single = lab.client(lab.nexus(), slots.stream().map(SingleSlotKeeper::address).toList());
+    var slots = List.of(fixture.manage(new SingleSlotKeeper(fixture)), fixture.manage(new SingleSlotKeeper(fixture)),
+        fixture.manage(new SingleSlotKeeper(fixture)));
+    var single = fixture.client(fixture.nexus(), slots.stream().map(SingleSlotKeeper::address).toList());
     var old = new ShardReconciler.Distribution(commitments, () -> shareSet.shards(key));
     var fresh = secondShareSet();
     try (var first = new ShardReconciler(single, old, NEVER)) {
       assertThat(first.distribute()).isTrue();
     }
     try (var both = new ShardReconciler(single, List.of(old, fresh), 0, NEVER)) {
-      slots.get(2).refuse(true);
+      slots.get(2).setUnavailable(true);
       assertThat(both.distribute()).isFalse();
       for (int index = 1; index <= 2; index++) {
         try (var read = single.shard(index).orElseThrow()) {
           assertThat(commitments.indexOf(read)).as("keeper %d", index).hasValue(index);
         }
       }
-      slots.get(2).refuse(false);
-      slots.get(2).forget();
+      slots.get(2).setUnavailable(false);
+      slots.get(2).clear();
       assertThat(both.distribute()).as("the empty Keeper gets its shard first").isFalse();
       assertThat(both.distribute()).as("then the others get theirs").isTrue();
     }
@@ -133,8 +133,8 @@ class ShardReconcilerTest {
 
   @Test
   void rotationIsRejectedIfSingleSlotKeepersRiskKey() throws Exception {
-    var single = lab.opened(new SingleSlotKeeper(lab));
-    var mixed = lab.client(lab.nexus(), List.of(single.address(), Lab.address(keepers.get(1)), Lab.nowhere()));
+    var single = fixture.manage(new SingleSlotKeeper(fixture));
+    var mixed = fixture.client(fixture.nexus(), List.of(single.address(), KeeperFixture.address(keepers.get(1)), KeeperFixture.unusedAddress()));
     assertThat(ShardReconciler.faultOfTwoDeals(mixed, 2)).as("2k - 1 Keepers").isEmpty();
     assertThat(ShardReconciler.faultOfTwoDeals(client, 3)).as("two slots each").isEmpty();
     assertThat(ShardReconciler.faultOfTwoDeals(mixed, 3))
@@ -143,15 +143,15 @@ class ShardReconcilerTest {
   }
 
   private ShardReconciler.Distribution secondShareSet() throws Exception {
-    var nextKey = lab.opened(Shamir.newKey(Lab.RANDOM));
-    var nextShareSet = lab.opened(Shamir.shareSet(nextKey, 2, 3, Lab.RANDOM));
+    var nextKey = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
+    var nextShareSet = fixture.manage(Shamir.shareSet(nextKey, 2, 3, KeeperFixture.RANDOM));
     var shards = nextShareSet.shards(nextKey);
-    var next = ShareCommitments.of(Lab.CLUSTER_ID, 2, 2, shards.stream().map(Shard::value).toList());
+    var next = ShareCommitments.of(KeeperFixture.CLUSTER_ID, 2, 2, shards.stream().map(Shard::value).toList());
     shards.forEach(Shard::close);
     return new ShardReconciler.Distribution(next, () -> nextShareSet.shards(nextKey));
   }
 
-  private void holdsEverywhere(int epoch, ShareCommitments expected) throws Exception {
+  private void assertAllKeepersHold(int epoch, ShareCommitments expected) throws Exception {
     for (int index = 1; index <= 3; index++) {
       try (var read = client.shard(index, epoch).orElseThrow()) {
         assertThat(expected.indexOf(read)).as("keeper %d", index).hasValue(index);
@@ -161,10 +161,10 @@ class ShardReconcilerTest {
 
   @Test
   void distributeOverwritesExistingShards() throws Exception {
-    client.contribute(2, Lab.filled(7), false);
-    try (var care = care()) {
-      assertThat(care.distribute()).isTrue();
-      assertThat(states(care)).containsOnly(KeeperState.HOLDS_SHARD);
+    client.contribute(2, KeeperFixture.filled(7), false);
+    try (var reconciler = newReconciler()) {
+      assertThat(reconciler.distribute()).isTrue();
+      assertThat(states(reconciler)).containsOnly(KeeperState.HOLDS_SHARD);
       for (int index = 1; index <= 3; index++) {
         try (var read = client.shard(index).orElseThrow()) {
           assertThat(commitments.indexOf(read)).hasValue(index);
@@ -175,19 +175,19 @@ class ShardReconcilerTest {
 
   @Test
   void inspectUsesKeyOnlyToRepairShards() throws Exception {
-    try (var care = care()) {
-      assertThat(care.distribute()).isTrue();
-      assertThat(care.inspect()).isTrue();
+    try (var reconciler = newReconciler()) {
+      assertThat(reconciler.distribute()).isTrue();
+      assertThat(reconciler.inspect()).isTrue();
       assertThat(evaluations).hasValue(1);
       restart(0);
       client.contribute(2, shareSet.shards(key).get(2).value(), false);
-      assertThat(care.wrongShards()).isEmpty();
-      assertThat(care.inspect()).isTrue();
+      assertThat(reconciler.wrongShards()).isEmpty();
+      assertThat(reconciler.inspect()).isTrue();
       assertThat(evaluations).hasValue(2);
-      assertThat(care.wrongShards()).as("reported even after the repair").containsExactly(
+      assertThat(reconciler.wrongShards()).as("reported even after the repair").containsExactly(
           "Keeper 2 at " + client.address(2) + " returned a wrong shard once");
-      try (var next = care()) {
-        next.countOnFrom(care);
+      try (var next = newReconciler()) {
+        next.countOnFrom(reconciler);
         client.contribute(2, shareSet.shards(key).get(2).value(), false);
         assertThat(next.inspect()).isTrue();
         assertThat(next.wrongShards()).as("counts carry over").containsExactly(
@@ -203,32 +203,32 @@ class ShardReconcilerTest {
   @Test
   void unreachableKeeperDoesNotBlockOthers() throws Exception {
     keepers.get(1).close();
-    try (var care = care()) {
-      assertThat(care.distribute()).isFalse();
-      assertThat(states(care)).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE,
+    try (var reconciler = newReconciler()) {
+      assertThat(reconciler.distribute()).isFalse();
+      assertThat(states(reconciler)).containsExactly(KeeperState.HOLDS_SHARD, KeeperState.UNREACHABLE,
           KeeperState.HOLDS_SHARD);
-      assertThat(care.status().get(1).detail()).contains("Keeper 2");
+      assertThat(reconciler.status().get(1).detail()).contains("Keeper 2");
     }
   }
 
   @Test
   void onlyReportsWithoutKey() throws Exception {
-    try (var care = new ShardReconciler(client, new ShardReconciler.Distribution(commitments, List::of), NEVER)) {
-      assertThat(care.inspect()).isFalse();
-      assertThat(care.distribute()).isFalse();
-      assertThat(states(care)).containsOnly(KeeperState.EMPTY);
+    try (var reconciler = new ShardReconciler(client, new ShardReconciler.Distribution(commitments, List::of), NEVER)) {
+      assertThat(reconciler.inspect()).isFalse();
+      assertThat(reconciler.distribute()).isFalse();
+      assertThat(states(reconciler)).containsOnly(KeeperState.EMPTY);
     }
   }
 
   @Test
   void loopRepairsRestartedKeeper() throws Exception {
-    try (var care = care()) {
-      assertThat(states(care)).containsOnly(KeeperState.UNKNOWN);
-      care.start(Duration.ofMillis(50), Duration.ofMillis(50));
-      Awaitility.await().atMost(Lab.TIMEOUT)
-          .until(() -> states(care).stream().allMatch(KeeperState.HOLDS_SHARD::equals));
+    try (var reconciler = newReconciler()) {
+      assertThat(states(reconciler)).containsOnly(KeeperState.UNKNOWN);
+      reconciler.start(Duration.ofMillis(50), Duration.ofMillis(50));
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT)
+          .until(() -> states(reconciler).stream().allMatch(KeeperState.HOLDS_SHARD::equals));
       restart(2);
-      Awaitility.await().atMost(Lab.TIMEOUT).until(() -> keepers.get(2).state() == KeeperState.HOLDS_SHARD);
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> keepers.get(2).state() == KeeperState.HOLDS_SHARD);
     }
   }
 
@@ -236,17 +236,17 @@ class ShardReconcilerTest {
   void unreachableKeeperIsRetriedBeforeNextPeriod() throws Exception {
     int port = keepers.get(2).port();
     keepers.get(2).close();
-    try (var care = care()) {
-      care.start(NEVER, Duration.ofMillis(20));
-      Awaitility.await().atMost(Lab.TIMEOUT).until(() -> states(care).contains(KeeperState.UNREACHABLE));
-      keepers.set(2, lab.keeperAt(port));
-      Awaitility.await().atMost(Lab.TIMEOUT).until(() -> keepers.get(2).state() == KeeperState.HOLDS_SHARD);
+    try (var reconciler = newReconciler()) {
+      reconciler.start(NEVER, Duration.ofMillis(20));
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> states(reconciler).contains(KeeperState.UNREACHABLE));
+      keepers.set(2, fixture.keeperAt(port));
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> keepers.get(2).state() == KeeperState.HOLDS_SHARD);
     }
   }
 
   @Test
   void shareCountMustMatchKeeperCount() {
-    var two = lab.client(lab.nexus(), List.of(URI.create("https://a:1"), URI.create("https://b:1")));
+    var two = fixture.client(fixture.nexus(), List.of(URI.create("https://a:1"), URI.create("https://b:1")));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ShardReconciler(two, new ShardReconciler.Distribution(commitments, List::of), NEVER))
         .withMessage("found 2 configured Keepers, but the share set has 3 shards");
@@ -254,31 +254,31 @@ class ShardReconcilerTest {
 
   @Test
   void loopRedistributesShardsPeriodically() throws Exception {
-    try (var care = care(Duration.ofMillis(1))) {
-      care.start(Duration.ofMillis(20), NEVER);
-      Awaitility.await().atMost(Lab.TIMEOUT).until(() -> evaluations.get() > 3);
-      assertThat(states(care)).containsOnly(KeeperState.HOLDS_SHARD);
+    try (var reconciler = newReconciler(Duration.ofMillis(1))) {
+      reconciler.start(Duration.ofMillis(20), NEVER);
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> evaluations.get() > 3);
+      assertThat(states(reconciler)).containsOnly(KeeperState.HOLDS_SHARD);
     }
   }
 
-  private ShardReconciler care() {
-    return care(NEVER);
+  private ShardReconciler newReconciler() {
+    return newReconciler(NEVER);
   }
 
-  private ShardReconciler care(Duration again) {
+  private ShardReconciler newReconciler(Duration redistributeInterval) {
     return new ShardReconciler(client, new ShardReconciler.Distribution(commitments, () -> {
       evaluations.incrementAndGet();
       return shareSet.shards(key);
-    }), again);
+    }), redistributeInterval);
   }
 
-  private void restart(int place) throws Exception {
-    int port = keepers.get(place).port();
-    keepers.get(place).close();
-    keepers.set(place, lab.keeperAt(port));
+  private void restart(int position) throws Exception {
+    int port = keepers.get(position).port();
+    keepers.get(position).close();
+    keepers.set(position, fixture.keeperAt(port));
   }
 
-  private static List<KeeperState> states(ShardReconciler care) {
-    return care.status().stream().map(KeeperReport::state).toList();
+  private static List<KeeperState> states(ShardReconciler reconciler) {
+    return reconciler.status().stream().map(KeeperReport::state).toList();
   }
 }

@@ -24,20 +24,20 @@ final class SingleSlotKeeper implements AutoCloseable {
 
   private final AtomicReference<byte @Nullable []> slot = new AtomicReference<>();
   private final MtlsServer server;
-  private volatile boolean refusing;
+  private volatile boolean unavailable;
 
-  SingleSlotKeeper(Lab lab) throws IOException {
-    var settings = MtlsServer.Settings.of("keeper", Lab.loopback(0), lab.identity("/spike/keeper"), _ -> true, 1 << 16);
+  SingleSlotKeeper(KeeperFixture fixture) throws IOException {
+    var settings = MtlsServer.Settings.of("keeper", KeeperFixture.loopback(0), fixture.identity("/spike/keeper"), _ -> true, 1 << 16);
     this.server = MtlsServer.start(settings, new Handler.Abstract() {
       @Override
       public boolean handle(Request request, Response response, Callback callback) throws Exception {
-        if (refusing) {
+        if (unavailable) {
           Response.writeError(request, response, callback, HttpStatus.SERVICE_UNAVAILABLE_503);
           return true;
         }
         byte[] body = MtlsRequest.readBody(request);
-        byte[] answer = Routes.KEEPER_SHARD.equals(request.getHttpURI().getPath()) ? give(response) : take(body);
-        response.write(true, ByteBuffer.wrap(answer), callback);
+        byte[] reply = Routes.KEEPER_SHARD.equals(request.getHttpURI().getPath()) ? readShard(response) : storeShard(body);
+        response.write(true, ByteBuffer.wrap(reply), callback);
         return true;
       }
     });
@@ -48,21 +48,21 @@ final class SingleSlotKeeper implements AutoCloseable {
   }
 
   /** Simulates an outage. */
-  void refuse(boolean now) {
-    refusing = now;
+  void setUnavailable(boolean now) {
+    unavailable = now;
   }
 
   /** Simulates a restart. */
-  void forget() {
+  void clear() {
     slot.set(null);
   }
 
-  private byte[] take(byte[] body) throws Exception {
+  private byte[] storeShard(byte[] body) throws Exception {
     slot.set(KeeperCodecs.CONTRIBUTE_REQUEST.decode(body).shard());
     return EmptyCodecs.ANSWER.encode(EmptyAnswer.OK);
   }
 
-  private byte[] give(Response response) {
+  private byte[] readShard(Response response) {
     byte[] shard = slot.get();
     if (shard != null) {
       return KeeperCodecs.SHARD_ANSWER.encode(new ShardAnswer(shard.clone(), null));

@@ -19,14 +19,14 @@ class SpikeVectorsTest {
 
   @Test
   void currentDerivationMatchesTwoOfThreeVector() {
-    holds(KEY_FROM_1, SpikeShareSet.current(KEY_FROM_1, 2, 3), C1, SHARE_1,
+    assertMatchesVector(KEY_FROM_1, SpikeShareSet.current(KEY_FROM_1, 2, 3), C1, SHARE_1,
         "5d44db62ef4efb760e8c76eb520156d9efb7398ebc1d32eaf079146290071f61",
         "0b664792e47375ac914dacdaf47afabf00964f753c14f191e24baba44b4a0cd9");
   }
 
   @Test
   void currentDerivationMatchesThreeOfFiveVector() {
-    holds(KEY_FROM_1, SpikeShareSet.current(KEY_FROM_1, 3, 5),
+    assertMatchesVector(KEY_FROM_1, SpikeShareSet.current(KEY_FROM_1, 3, 5),
         C1 + "27e2a04464f4e73b9131548b6dffbe47ae49ec7a7562c5a157e6a30f9f1ceb69",
         "d7060f775f1f687b1cfc95871d87713c8d221022b18839e5568d203073e11d52",
         "fccf5c74832298645351c9190a004ff8a8deeb7891a849705013a0a10c7acd05",
@@ -37,7 +37,7 @@ class SpikeVectorsTest {
 
   @Test
   void legacyDerivationMatchesTwoOfThreeVector() {
-    holds(KEY_FROM_1, SpikeShareSet.legacy(KEY_FROM_1, 2, 3),
+    assertMatchesVector(KEY_FROM_1, SpikeShareSet.legacy(KEY_FROM_1, 2, 3),
         "ef44ce6747d94f86719db2c26a39a9f375548e1f4993bfb73d941b60c8869c9f",
         "f046d16b4cdf568e7aa7bdce7747b9038666a1335ea9d6cf56ae367ce5a4bbbf",
         "df8b9fd394b8a613ec457090e18162f73ed434a50125f801a088871ab1c8330d",
@@ -47,7 +47,7 @@ class SpikeVectorsTest {
   @Test
   void keyWithLeadingZeroMatchesVector() {
     byte[] c1 = SpikeShareSet.sha256(KEY_FROM_0);
-    holds(KEY_FROM_0, SpikeShareSet.current(KEY_FROM_0, 2, 3), HexFormat.of().formatHex(c1),
+    assertMatchesVector(KEY_FROM_0, SpikeShareSet.current(KEY_FROM_0, 2, 3), HexFormat.of().formatHex(c1),
         "630ecf2c6ac9396d991b5e53c7bf695f0423b6af8742c8dfc3dad27337f42efc",
         "c61c9c55d18d6cd42a2db29c8371c4aef8365b4bfa707ba86f9c8acb53cb3fd9",
         "292a69803851a039bb4006e53f241fff2f62053ac6868fec27a47860733f2b65");
@@ -64,7 +64,7 @@ class SpikeVectorsTest {
   }
 
   /** Checks the shares, and that every threshold-sized subset recovers the key. */
-  private static void holds(byte[] key, ShareSet shareSet, String coefficients, String... expected) {
+  private static void assertMatchesVector(byte[] key, ShareSet shareSet, String coefficients, String... expected) {
     try (shareSet; var secret = SecretBytes.copyOf(key)) {
       assertThat(shareSet.coefficients().copy()).isEqualTo(hex(coefficients));
       var shards = shareSet.shards(secret);

@@ -9,46 +9,46 @@ import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 
 /** Queries all Keepers concurrently, so that a slow one does not use up the others' timeouts. */
-final class Readings {
+final class ShardReads {
 
   /** One Keeper's response. */
-  sealed interface Reading {
+  sealed interface ReadResult {
 
     /** Its shard, which the receiver closes. */
-    record Holds(SecretBytes shard) implements Reading {}
+    record Holds(SecretBytes shard) implements ReadResult {}
 
     /** It has no shard. */
-    record Empty() implements Reading {}
+    record Empty() implements ReadResult {}
 
     /** It was unreachable or sent an invalid response. */
-    record Failed(KeeperException failure) implements Reading {}
+    record Failed(KeeperException failure) implements ReadResult {}
   }
 
-  private Readings() {}
+  private ShardReads() {}
 
   /** Reads one Keeper, index from 1; root epoch 0 for the newest shard that it has. */
-  static Reading read(KeeperClient keepers, int index, int rootEpoch) throws InterruptedException {
+  static ReadResult read(KeeperClient keepers, int index, int rootEpoch) throws InterruptedException {
     try {
       var shard = keepers.shard(index, rootEpoch);
-      return shard.isPresent() ? new Reading.Holds(shard.get()) : new Reading.Empty();
+      return shard.isPresent() ? new ReadResult.Holds(shard.get()) : new ReadResult.Empty();
     } catch (KeeperException e) {
-      return new Reading.Failed(e);
+      return new ReadResult.Failed(e);
     }
   }
 
   /** Runs {@code task} for indexes 1..n sequentially; returns the results in that order. */
   static <T> List<T> ofEach(KeeperClient keepers, IntFunction<Callable<T>> task) throws InterruptedException {
-    var answers = new ArrayList<T>();
+    var results = new ArrayList<T>();
     for (int index = 1; index <= keepers.size(); index++) {
       try {
-        answers.add(task.apply(index).call());
+        results.add(task.apply(index).call());
       } catch (InterruptedException | RuntimeException e) {
         throw e;
       } catch (Exception e) {
         throw new IllegalStateException(e);
       }
     }
-    return answers;
+    return results;
   }
 
   /** Runs {@code task} for indexes 1..n concurrently; returns the results in that order. */
@@ -58,11 +58,11 @@ final class Readings {
       tasks.add(task.apply(index));
     }
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      var answers = new ArrayList<T>();
-      for (var answer : threads.invokeAll(tasks)) {
-        answers.add(answer.get());
+      var results = new ArrayList<T>();
+      for (var result : threads.invokeAll(tasks)) {
+        results.add(result.get());
       }
-      return answers;
+      return results;
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException bug ? bug : new IllegalStateException(e.getCause());
     }

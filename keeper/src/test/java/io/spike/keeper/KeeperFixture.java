@@ -27,7 +27,7 @@ import java.util.Map;
 import io.spike.identity.Tls;
 
 /** Starts Keepers and clients with mTLS under one development authority, and closes them all at the end. */
-final class Lab implements AutoCloseable {
+final class KeeperFixture implements AutoCloseable {
 
   static final SecureRandom RANDOM = new SecureRandom();
   static final byte[] CLUSTER_ID = new byte[16];
@@ -36,11 +36,11 @@ final class Lab implements AutoCloseable {
   final DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofMinutes(10));
   final Roles roles = Roles.from(Map.of());
   /** The audit streams of all Keepers. */
-  final List<String> told = new CopyOnWriteArrayList<>();
+  final List<String> auditLines = new CopyOnWriteArrayList<>();
   private final List<AutoCloseable> opened = new ArrayList<>();
 
   SvidSource identity(String path) {
-    return opened(authority.svidSource(SpiffeId.parse("spiffe://spike.ist" + path)));
+    return manage(authority.svidSource(SpiffeId.parse("spiffe://spike.ist" + path)));
   }
 
   SvidSource nexus() {
@@ -52,7 +52,7 @@ final class Lab implements AutoCloseable {
   }
 
   AuditStream audit() {
-    return new AuditStream(written -> told.addAll(new String(written, UTF_8).lines().toList()), true);
+    return new AuditStream(written -> auditLines.addAll(new String(written, UTF_8).lines().toList()), true);
   }
 
   KeeperServer keeper() throws IOException {
@@ -60,7 +60,7 @@ final class Lab implements AutoCloseable {
   }
 
   KeeperServer keeperAt(int port) throws IOException {
-    return opened(KeeperServer.start(loopback(port), loopback(0), identity("/spike/keeper"), roles, audit()));
+    return manage(KeeperServer.start(loopback(port), loopback(0), identity("/spike/keeper"), roles, audit()));
   }
 
   List<KeeperServer> keepers(int count) throws IOException {
@@ -72,17 +72,17 @@ final class Lab implements AutoCloseable {
   }
 
   KeeperClient client(SvidSource source, List<URI> keepers) {
-    return opened(new KeeperClient(source, roles, keepers, TIMEOUT));
+    return manage(new KeeperClient(source, roles, keepers, TIMEOUT));
   }
 
   HttpClient http(SvidSource source) {
-    return opened(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT)
+    return manage(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT)
         .sslContext(Tls.client(source, roles::isKeeper)).sslParameters(Tls.parameters()).build());
   }
 
-  <T extends AutoCloseable> T opened(T thing) {
-    opened.add(thing);
-    return thing;
+  <T extends AutoCloseable> T manage(T resource) {
+    opened.add(resource);
+    return resource;
   }
 
   static InetSocketAddress loopback(int port) {
@@ -94,11 +94,11 @@ final class Lab implements AutoCloseable {
   }
 
   static List<URI> addresses(List<KeeperServer> keepers) {
-    return keepers.stream().map(Lab::address).toList();
+    return keepers.stream().map(KeeperFixture::address).toList();
   }
 
   /** A loopback address with no listener. */
-  static URI nowhere() throws IOException {
+  static URI unusedAddress() throws IOException {
     try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return URI.create("https://127.0.0.1:" + socket.getLocalPort());
     }
@@ -123,11 +123,11 @@ final class Lab implements AutoCloseable {
 
   @Override
   public void close() throws Exception {
-    for (var thing : opened.reversed()) {
-      if (thing instanceof HttpClient http) {
+    for (var resource : opened.reversed()) {
+      if (resource instanceof HttpClient http) {
         http.shutdownNow();
       }
-      thing.close();
+      resource.close();
     }
   }
 }

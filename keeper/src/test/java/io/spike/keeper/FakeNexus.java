@@ -27,23 +27,23 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /** A minimal Nexus for bootstrap tests. It adopts the first key from the Keepers that decrypts a verify request. */
-final class VerifyingNexus implements AutoCloseable {
+final class FakeNexus implements AutoCloseable {
 
   /** How it responds to a verify request. */
-  enum Mood {
-    HONEST, LATER, WRONG_HASH, OVERTAKEN
+  enum Behavior {
+    NORMAL, NOT_READY, WRONG_HASH, OTHER_KEY
   }
 
   private final AtomicReference<@Nullable SecretBytes> key = new AtomicReference<>();
   private final ShardCollector collector;
   private final MtlsServer server;
-  private volatile Mood mood = Mood.HONEST;
-  private volatile boolean overtaken;
+  private volatile Behavior behavior = Behavior.NORMAL;
+  private volatile boolean hasOtherKey;
 
-  VerifyingNexus(Lab lab, List<URI> keepers, int threshold) throws IOException {
-    var source = lab.nexus();
-    this.collector = new ShardCollector(lab.client(source, keepers), threshold, List::of);
-    var settings = MtlsServer.Settings.of("nexus", Lab.loopback(0), source, _ -> true, 1 << 16);
+  FakeNexus(KeeperFixture fixture, List<URI> keepers, int threshold) throws IOException {
+    var source = fixture.nexus();
+    this.collector = new ShardCollector(fixture.client(source, keepers), threshold, List::of);
+    var settings = MtlsServer.Settings.of("nexus", KeeperFixture.loopback(0), source, _ -> true, 1 << 16);
     this.server = MtlsServer.start(settings, new Handler.Abstract() {
       @Override
       public boolean handle(Request request, Response response, Callback callback) throws Exception {
@@ -60,12 +60,12 @@ final class VerifyingNexus implements AutoCloseable {
     return URI.create("https://127.0.0.1:" + server.port());
   }
 
-  void answerWith(Mood next) {
-    mood = next;
+  void setBehavior(Behavior next) {
+    behavior = next;
   }
 
   boolean isInitialized() {
-    return overtaken || key.get() != null;
+    return hasOtherKey || key.get() != null;
   }
 
   private byte[] health(Response response) {
@@ -75,27 +75,27 @@ final class VerifyingNexus implements AutoCloseable {
   }
 
   private synchronized byte[] verify(VerifyRequest request, Response response) throws Exception {
-    if (mood == Mood.LATER) {
+    if (behavior == Behavior.NOT_READY) {
       return failed(response, ErrorCode.STATE_NOT_READY);
     }
-    if (mood == Mood.OVERTAKEN) {
-      overtaken = true;
+    if (behavior == Behavior.OTHER_KEY) {
+      hasOtherKey = true;
       return failed(response, ErrorCode.API_INTERNAL_ERROR);
     }
     if (key.get() == null) {
-      collector.attempt(candidate -> opened(candidate, request).isPresent()).ifPresent(key::set);
+      collector.attempt(candidate -> decrypt(candidate, request).isPresent()).ifPresent(key::set);
     }
     var own = key.get();
-    var text = own == null ? Optional.<byte[]>empty() : opened(own, request);
+    var text = own == null ? Optional.<byte[]>empty() : decrypt(own, request);
     if (text.isEmpty()) {
       return failed(response, ErrorCode.API_INTERNAL_ERROR);
     }
-    byte[] hashed = mood == Mood.WRONG_HASH ? new byte[1] : text.get();
+    byte[] hashed = behavior == Behavior.WRONG_HASH ? new byte[1] : text.get();
     return KeeperCodecs.VERIFY_ANSWER
         .encode(new VerifyAnswer(HexFormat.of().formatHex(Crypto.sha256(hashed)), null));
   }
 
-  private static Optional<byte[]> opened(SecretBytes candidate, VerifyRequest request) {
+  private static Optional<byte[]> decrypt(SecretBytes candidate, VerifyRequest request) {
     var encrypted = ByteBuffer.allocate(1 << 10).put(request.nonce()).put(request.ciphertext()).flip();
     byte[] bytes = new byte[encrypted.remaining()];
     encrypted.get(bytes);
