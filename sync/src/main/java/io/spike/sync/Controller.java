@@ -84,12 +84,12 @@ final class Controller implements AutoCloseable {
     found.keySet().forEach(path -> targets.addAll(bindings.targets(path)));
     bindings.namespaces(tenant).forEach(namespace -> targets.addAll(informer(namespace).targets()));
     for (Target target : targets) {
-      Revision wanted = bindings.paths(target).stream().map(found::get).filter(Objects::nonNull).findFirst()
+      Revision expected = bindings.paths(target).stream().map(found::get).filter(Objects::nonNull).findFirst()
           .orElse(null);
       // Every attempt is audited, so a search ends a backoff only if it has found a change.
       boolean skip = queue.isBackingOff(target)
           ? !changed.contains(target)
-          : wanted != null && reconciler.isCurrent(target, wanted) && !isModified(target);
+          : expected != null && reconciler.isCurrent(target, expected) && !isModified(target);
       if (!skip) {
         queue.add(target);
       }

@@ -38,7 +38,7 @@ final class WorkQueue<K> implements AutoCloseable {
     boolean running;
     /** Whether to process the key again once the current run ends. */
     @Nullable
-    BooleanSupplier again;
+    BooleanSupplier rerunIf;
     long failures;
     @Nullable
     Future<?> timer;
@@ -78,7 +78,7 @@ final class WorkQueue<K> implements AutoCloseable {
   synchronized void addIf(K key, BooleanSupplier condition) {
     Entry entry = entries.get(key);
     if (entry != null && entry.running) {
-      entry.again = entry.again == ALWAYS ? ALWAYS : condition;
+      entry.rerunIf = entry.rerunIf == ALWAYS ? ALWAYS : condition;
     } else if (!closed && condition.getAsBoolean()) {
       entries.computeIfAbsent(key, _ -> new Entry());
       Group group = groups.computeIfAbsent(groupName.apply(key), _ -> new Group());
@@ -135,8 +135,8 @@ final class WorkQueue<K> implements AutoCloseable {
       next.timer = timers.schedule(() -> add(key), delay.toMillis() + 1, TimeUnit.MILLISECONDS);
       entries.put(key, next);
     }
-    if (entry.again != null) {
-      addIf(key, entry.again);
+    if (entry.rerunIf != null) {
+      addIf(key, entry.rerunIf);
     }
   }
 

@@ -20,7 +20,7 @@ import io.spike.api.SecretType;
 import io.spike.api.WriteTypedRequest;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.client.CallOptions;
-import io.spike.sync.SyncLab.Replica;
+import io.spike.sync.SyncFixture.Replica;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,35 +55,35 @@ class SyncIT {
 
   @TempDir
   static Path directory;
-  private static SyncLab lab;
+  private static SyncFixture fixture;
   private static Replica leader;
   private static Replica standby;
 
   @BeforeAll
   static void start() throws Exception {
-    lab = new SyncLab(directory);
-    lab.start();
+    fixture = new SyncFixture(directory);
+    fixture.start();
     for (String namespace : List.of("web", "shop", "suspended", "sealed", "erased", "forbidden", "unknown")) {
-      lab.createNamespace(namespace);
+      fixture.createNamespace(namespace);
     }
-    lab.grant(true, "web", "suspended", "sealed", "erased", "forbidden", "unknown");
-    lab.grant(false, "shop");
-    leader = lab.startReplica("first", BINDINGS);
+    fixture.grant(true, "web", "suspended", "sealed", "erased", "forbidden", "unknown");
+    fixture.grant(false, "shop");
+    leader = fixture.startReplica("first", BINDINGS);
     for (String tenant : TENANTS) {
       put(path(tenant, tenant.equals("acme") ? "web" : tenant, "initial"), "hunter0");
       allow(tenant);
     }
     allow("unknown");
     awaitValue("web", "initial", "hunter0");
-    standby = lab.startReplica("second", BINDINGS);
+    standby = fixture.startReplica("second", BINDINGS);
   }
 
   @AfterAll
   static void stop() throws Exception {
     try {
-      System.out.print(lab.logs());
+      System.out.print(fixture.logs());
     } finally {
-      lab.stop();
+      fixture.stop();
     }
   }
 
@@ -127,9 +127,9 @@ class SyncIT {
     awaitValue("shop", "shared", "hunter-global");
     assertThat(secret("forbidden", "shared").get()).isNull();
 
-    lab.spike.delete(path("acme", "web", "shared"), List.of(1L));
+    fixture.spike.delete(path("acme", "web", "shared"), List.of(1L));
     awaitValue("web", "shared", "hunter-global");
-    lab.spike.destroy(path("acme", "", "shared"), List.of(1L));
+    fixture.spike.destroy(path("acme", "", "shared"), List.of(1L));
     awaitAbsent("web", "shared");
     awaitAbsent("shop", "shared");
   }
@@ -168,10 +168,10 @@ class SyncIT {
     put(path("acme", "web", "shadowed"), json("hunter-own"), ofType("helm.sh/release.v1"));
     awaitEvent("web", "shadowed", "InvalidSource", "is not allowed");
     awaitValue("web", "shadowed", "hunter-global");
-    lab.spike.delete(path("acme", "", "shadowed"), List.of(1L));
+    fixture.spike.delete(path("acme", "", "shadowed"), List.of(1L));
     awaitAbsent("web", "shadowed");
     // Otherwise the next leader reads it, and a later test counts its reads.
-    lab.spike.delete(path("acme", "web", "shadowed"), List.of(1L));
+    fixture.spike.delete(path("acme", "web", "shadowed"), List.of(1L));
   }
 
   @Test
@@ -181,14 +181,14 @@ class SyncIT {
     List<HasMetadata> workloads = List.of(workload("unknown", "Deployment", "a", "short", true),
         workload("unknown", "Deployment", "b", "short", true), workload("unknown", "DaemonSet", "c", "short", true));
     PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
-    workloads.forEach(workload -> lab.kubernetes.resource(workload).patch(merge,
+    workloads.forEach(workload -> fixture.kubernetes.resource(workload).patch(merge,
         "{\"spec\":{\"template\":{\"spec\":{\"volumes\":[{\"name\":\"v\",\"secret\":{\"secretName\":\"short\"}},"
             + "{\"name\":\"w\",\"secret\":{\"secretName\":\"" + secrets.getLast() + "\"}}]}}}}"));
     // Annotations are limited to 256 KiB, so the first workload has no room for another.
-    lab.kubernetes.resource(workloads.getFirst()).patch(merge,
+    fixture.kubernetes.resource(workloads.getFirst()).patch(merge,
         "{\"spec\":{\"template\":{\"metadata\":{\"annotations\":{\"a\":\"" + "x".repeat(256 * 1024 - 1) + "\"}}}}}");
 
-    Rollouts rollouts = new Rollouts(lab.kubernetes, new SyncMetrics(Instant::now));
+    Rollouts rollouts = new Rollouts(fixture.kubernetes, new SyncMetrics(Instant::now));
     for (int attempt = 0; attempt < 2; attempt++) {
       for (String name : secrets) {
         assertThatThrownBy(() -> rollouts.restartConsumers(new Target("unknown", name), "1"))
@@ -202,8 +202,8 @@ class SyncIT {
   void namespaceCreatedLaterGetsCopies() throws Exception {
     put(path("acme", "late", "db"), "hunter1");
     awaitFailing("late", "KubernetesError");
-    lab.createNamespace("late");
-    lab.grant(true, "late");
+    fixture.createNamespace("late");
+    fixture.grant(true, "late");
     awaitValue("late", "db", "hunter1");
   }
 
@@ -231,7 +231,7 @@ class SyncIT {
     put(path("acme", "web", "taken"), "hunter1");
     awaitEvent("web", "taken", "NameConflict", "not owned");
     awaitFailing("web", "NameConflict");
-    lab.spike.delete(path("acme", "web", "taken"), List.of(1L));
+    fixture.spike.delete(path("acme", "web", "taken"), List.of(1L));
     await(() -> assertThat(leader.metric(failing("web", "NameConflict"))).isZero());
     assertThat(secret("web", "taken").get()).isEqualTo(foreign);
   }
@@ -240,7 +240,7 @@ class SyncIT {
   void deleteFailsIfSecretChangedSinceRead() {
     Secret read = create("web", "raced", "nobody", "");
     patch("web", "raced", "{\"stringData\":{\"key\":\"newer\"}}");
-    Copies copies = new Copies(lab.kubernetes, new SyncMetrics(Instant::now));
+    Copies copies = new Copies(fixture.kubernetes, new SyncMetrics(Instant::now));
     assertThatThrownBy(() -> copies.delete(read)).isInstanceOfSatisfying(KubernetesClientException.class,
         e -> assertThat(e.getCode()).isEqualTo(409));
     assertThatThrownBy(() -> copies.update(read)).isInstanceOfSatisfying(KubernetesClientException.class,
@@ -264,10 +264,10 @@ class SyncIT {
   void unavailableTenantsKeepCopiesWithoutStallingOthers() throws Exception {
     List<String> unavailable = TENANTS.subList(1, TENANTS.size());
     unavailable.forEach(tenant -> awaitValue(tenant, "initial", "hunter0"));
-    lab.spike.tenants().suspend("suspended");
-    lab.spike.tenants().seal("sealed");
-    lab.spike.tenants().erase("erased");
-    lab.spike.deletePolicy("sync-forbidden", OptionalLong.empty());
+    fixture.spike.tenants().suspend("suspended");
+    fixture.spike.tenants().seal("sealed");
+    fixture.spike.tenants().erase("erased");
+    fixture.spike.deletePolicy("sync-forbidden", OptionalLong.empty());
     create("unknown", "initial", "spike.spike-sync", path("unknown", "unknown", "initial"));
     for (String tenant : unavailable) {
       patch(tenant, "initial", "{\"metadata\":{\"labels\":{\"touched\":\"yes\"}}}");
@@ -282,7 +282,7 @@ class SyncIT {
     // No event reports a change that happens while the policy is missing.
     put(path("forbidden", "forbidden", "missed"), "hunter1");
     allow("forbidden");
-    lab.spike.tenants().resume("suspended");
+    fixture.spike.tenants().resume("suspended");
     put(path("suspended", "suspended", "initial"), "hunter1");
     awaitValue("forbidden", "missed", "hunter1");
     awaitValue("suspended", "initial", "hunter1");
@@ -326,12 +326,12 @@ class SyncIT {
     leader.process().destroy();
     leader.process().waitFor();
     assertThat(
-        lab.kubernetes.leases().inNamespace("spike").withName("spike-sync").get().getSpec().getLeaseDurationSeconds())
+        fixture.kubernetes.leases().inNamespace("spike").withName("spike-sync").get().getSpec().getLeaseDurationSeconds())
         .as("fabric8 releases a Lease by shortening it").isOne();
     patch("web", "edited", "{\"stringData\":{\"key\":\"edited\"}}");
     patch("web", "shrunk", "{\"data\":{\"key\":null}}");
-    lab.spike.delete(path("acme", "web", "deleted"), List.of(1L));
-    lab.grant(true, "shop");
+    fixture.spike.delete(path("acme", "web", "deleted"), List.of(1L));
+    fixture.grant(true, "shop");
     signal("CONT", standby);
     leader = standby;
 
@@ -349,7 +349,7 @@ class SyncIT {
   @Test
   @Order(LAST - 2)
   void leaderStandsByUntilLostLeaseExpires() {
-    Resource<?> lease = lab.kubernetes.leases().inNamespace("spike").withName("spike-sync");
+    Resource<?> lease = fixture.kubernetes.leases().inNamespace("spike").withName("spike-sync");
     PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
     lease.patch(merge, "{\"spec\":{\"holderIdentity\":\"other\",\"leaseDurationSeconds\":3600}}");
     await(() -> assertThat(leader.metric("leader")).isZero());
@@ -365,7 +365,7 @@ class SyncIT {
   void nothingIsDeletedWhileStoreIsSealed() {
     awaitSettled("web", "initial", "hunter0");
     Secret before = secret("web", "initial").require();
-    lab.spike.seal();
+    fixture.spike.seal();
     assertThat(reconcile("web", "initial", Duration.ofMillis(300)).retry()).isTrue();
     assertThat(secret("web", "initial").get()).isEqualTo(before);
   }
@@ -373,10 +373,10 @@ class SyncIT {
   @Test
   @Order(LAST)
   void valuesAppearOnlyInSecretData() throws Exception {
-    String metadata = lab.kubernetes.secrets().inAnyNamespace().list().getItems().stream().map(Secret::getMetadata)
+    String metadata = fixture.kubernetes.secrets().inAnyNamespace().list().getItems().stream().map(Secret::getMetadata)
         .toList().toString();
-    assertThat(List.of(lab.logs(), leader.get("/metrics"),
-        lab.kubernetes.v1().events().inAnyNamespace().list().toString(), metadata))
+    assertThat(List.of(fixture.logs(), leader.get("/metrics"),
+        fixture.kubernetes.v1().events().inAnyNamespace().list().toString(), metadata))
         .allSatisfy(text -> assertThat(text).contains("spike").doesNotContain(MARKER, base64(MARKER)));
   }
 
@@ -388,9 +388,9 @@ class SyncIT {
   private static WorkQueue.Result reconcile(String namespace, String name, Duration deadline) {
     SyncMetrics metrics = new SyncMetrics(Instant::now);
     return new Reconciler(Bindings.parse("prod", BINDINGS),
-        new SourceReader(lab.spike.with(CallOptions.DEFAULT.withDeadline(deadline)), metrics),
-        new Copies(lab.kubernetes, metrics),
-        new CopyFormat("spike", "spike-sync", MetadataKeys.parse("*")), null, new Problems(lab.kubernetes, metrics))
+        new SourceReader(fixture.spike.with(CallOptions.DEFAULT.withDeadline(deadline)), metrics),
+        new Copies(fixture.kubernetes, metrics),
+        new CopyFormat("spike", "spike-sync", MetadataKeys.parse("*")), null, new Problems(fixture.kubernetes, metrics))
         .reconcile(new Target(namespace, name));
   }
 
@@ -404,7 +404,7 @@ class SyncIT {
   }
 
   private static void allow(String tenant) {
-    lab.spike.putPolicy(new PutPolicyRequest("sync-" + tenant, "^spiffe://spike\\.ist/spike/sync$",
+    fixture.spike.putPolicy(new PutPolicyRequest("sync-" + tenant, "^spiffe://spike\\.ist/spike/sync$",
         "^tenants/" + tenant + "/clusters/prod/.*$",
         List.of("read"), OptionalLong.empty()));
   }
@@ -426,16 +426,16 @@ class SyncIT {
   }
 
   private static void put(String path, @Nullable String json, SecretAttributes attributes) {
-    lab.spike.call(SecretEndpoints.WRITE_TYPED,
+    fixture.spike.call(SecretEndpoints.WRITE_TYPED,
         new WriteTypedRequest(path, attributes, json == null ? null : json.getBytes(UTF_8), "", null, null));
   }
 
   private static Resource<Secret> secret(String namespace, String name) {
-    return lab.kubernetes.secrets().inNamespace(namespace).withName(name);
+    return fixture.kubernetes.secrets().inNamespace(namespace).withName(name);
   }
 
   private static Secret create(String namespace, String name, String owner, String source) {
-    return lab.kubernetes.resource(new SecretBuilder().withNewMetadata().withNamespace(namespace).withName(name)
+    return fixture.kubernetes.resource(new SecretBuilder().withNewMetadata().withNamespace(namespace).withName(name)
         .withLabels(Map.of("app.kubernetes.io/managed-by", "spike-sync", "spike.ist/owner", owner))
         .withAnnotations(Map.of("spike.ist/source", source)).endMetadata().withStringData(Map.of("key", "existing"))
         .build()).create();
@@ -452,7 +452,7 @@ class SyncIT {
         "containers: [{name: c, image: c, env: [{name: A, valueFrom: {secretKeyRef: {name: %s, key: key}}}]}]";
       default -> "containers: [{name: c, image: c}], volumes: [{name: v, secret: {secretName: %s}}]";
     };
-    return lab.kubernetes.resource("""
+    return fixture.kubernetes.resource("""
         apiVersion: apps/v1
         kind: %s
         metadata: {namespace: %s, name: %s, annotations: {spike.ist/restart-on-change: "%s"}}
@@ -463,7 +463,7 @@ class SyncIT {
   }
 
   private static long generation(HasMetadata workload) {
-    return lab.kubernetes.resource(workload).get().getMetadata().getGeneration();
+    return fixture.kubernetes.resource(workload).get().getMetadata().getGeneration();
   }
 
   private static String base64(String text) {
@@ -500,7 +500,7 @@ class SyncIT {
   }
 
   private static void awaitEvent(String namespace, String name, String reason, String text) {
-    await(() -> assertThat(lab.kubernetes.v1().events().inNamespace(namespace).list().getItems())
+    await(() -> assertThat(fixture.kubernetes.v1().events().inNamespace(namespace).list().getItems())
         .filteredOn(event -> event.getInvolvedObject().getName().equals(name) && event.getReason().equals(reason))
         .extracting(Event::getMessage)
         .anyMatch(message -> message.contains(text)));

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 
 /** A SPIKE cluster, a Kubernetes API server, and controller processes with the chart's Roles and no more. */
 @SuppressWarnings("NullAway.Init")
-final class SyncLab {
+final class SyncFixture {
 
   static final String ID = "spiffe://spike.ist/spike/sync";
 
@@ -56,7 +56,7 @@ final class SyncLab {
     }
   }
 
-  SyncLab(Path directory) {
+  SyncFixture(Path directory) {
     this.directory = directory;
   }
 
