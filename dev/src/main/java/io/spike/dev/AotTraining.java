@@ -95,18 +95,18 @@ final class AotTraining {
   /** Responds to every request with the same secret. */
   private static final class OneSecret extends Handler.Abstract.NonBlocking {
 
-    private final byte[] answer;
+    private final byte[] body;
 
     OneSecret() {
       try (SecretValues values = SecretValues.of(Map.of("user", "app", "password", "rehearsal"))) {
-        answer = SecretCodecs.GET_ANSWER.encode(new GetSecretAnswer(values, null));
+        body = SecretCodecs.GET_ANSWER.encode(new GetSecretAnswer(values, null));
       }
     }
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
       response.getHeaders().put("Content-Type", "application/json");
-      response.write(true, ByteBuffer.wrap(answer), callback);
+      response.write(true, ByteBuffer.wrap(body), callback);
       return true;
     }
   }

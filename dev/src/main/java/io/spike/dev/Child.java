@@ -21,7 +21,7 @@ final class Child {
   private static final Duration GRACE = Duration.ofSeconds(15);
   private static final int TAIL_BYTES = 4096;
   /** Keepers and training runs do too little work for full JIT compilation to pay off. */
-  static final String QUICK = "-XX:TieredStopAtLevel=1";
+  static final String C1_ONLY = "-XX:TieredStopAtLevel=1";
   /**
    * A node's initial young generation, all of it touched before the first GC. The JVM's default is a share of the
    * machine's memory. It grows up to a third of the heap after the first full GC, which only busy nodes reach.
@@ -36,10 +36,10 @@ final class Child {
    * @param environment added to the user's environment, minus its SPIKE and SPIFFE variables
    * @param heapMegabytes the maximum heap
    * @param data its data directory; null for a stateless process
-   * @param listens whether it accepts requests yet
+   * @param isListening whether it accepts requests yet
    */
   record Plan(String name, String mainClass, Map<String, String> environment, int heapMegabytes, String address,
-      @Nullable Path data, Path log, Path audit, BooleanSupplier listens) {}
+      @Nullable Path data, Path log, Path audit, BooleanSupplier isListening) {}
 
   /** Notified when processes start and exit. Must not block. */
   interface Listener {
@@ -47,14 +47,14 @@ final class Child {
     /** The process has just been created and needs an identity. */
     void started(Child child, long pid);
 
-    /** The process has exited; {@code asked} says whether that was requested. */
-    void ended(Child child, long pid, int status, boolean asked);
+    /** The process has exited; {@code requested} is false if it exited unexpectedly. */
+    void ended(Child child, long pid, int status, boolean requested);
   }
 
   private final Plan plan;
   private final Listener listener;
   private @Nullable Process process;
-  private boolean wanted;
+  private boolean shouldRun;
 
   /** Does not start it. */
   Child(Plan plan, Listener listener) {
@@ -81,7 +81,7 @@ final class Child {
       Process started = builder.start();
       listener.started(this, started.pid());
       process = started;
-      wanted = true;
+      shouldRun = true;
       var _ = started.onExit().thenAccept(this::ended);
     } catch (IOException e) {
       throw new DevException(plan.name + " cannot be started: " + e.getMessage(), e);
@@ -89,18 +89,18 @@ final class Child {
   }
 
   /** Restarts a process that exited unexpectedly, unless it has since been stopped or killed. */
-  synchronized void startAgain() throws DevException {
-    if (wanted)
+  synchronized void restart() throws DevException {
+    if (shouldRun)
       start();
   }
 
-  synchronized boolean isWanted() {
-    return wanted;
+  synchronized boolean shouldRun() {
+    return shouldRun;
   }
 
   /** Sends SIGTERM without waiting. A node transfers leadership and flushes. */
   synchronized void requestStop() {
-    wanted = false;
+    shouldRun = false;
     // Process.destroy() would also close its standard input, which signals that the parent died.
     if (process != null)
       process.toHandle().destroy();
@@ -108,7 +108,7 @@ final class Child {
 
   /** Ends the process immediately, without a leadership transfer and without waiting. */
   synchronized void requestEnd() {
-    wanted = false;
+    shouldRun = false;
     if (process != null)
       process.destroy();
   }
@@ -132,7 +132,7 @@ final class Child {
   /** Sends SIGKILL and waits for exit. */
   void kill() throws DevException {
     synchronized (this) {
-      wanted = false;
+      shouldRun = false;
       if (process != null)
         process.destroyForcibly();
     }
@@ -149,7 +149,7 @@ final class Child {
   }
 
   /** The log's path and last line, to append to an error message. */
-  String lastWords() {
+  String logTail() {
     try (RandomAccessFile in = new RandomAccessFile(plan.log.toFile(), "r")) {
       byte[] tail = new byte[(int) Math.min(TAIL_BYTES, in.length())];
       in.seek(in.length() - tail.length);
@@ -165,12 +165,12 @@ final class Child {
     return process;
   }
 
-  private void ended(Process gone) {
-    boolean asked;
+  private void ended(Process exited) {
+    boolean requested;
     synchronized (this) {
-      asked = !wanted;
+      requested = !shouldRun;
     }
-    listener.ended(this, gone.pid(), gone.exitValue(), asked);
+    listener.ended(this, exited.pid(), exited.exitValue(), requested);
   }
 
   /** The JVM options that the launcher would add to a server. */
@@ -180,10 +180,10 @@ final class Child {
   }
 
   /** The JVM options to use or record the AOT cache. */
-  private List<String> ahead(Path cache) {
-    String notes = System.getProperty(ServerTraining.NOTES);
-    if (notes != null) {
-      return plan.name.equals(ServerTraining.NODE) ? ServerTraining.record(notes) : List.of(QUICK);
+  private List<String> aotOptions(Path cache) {
+    String configuration = System.getProperty(ServerTraining.RECORDING_PROPERTY);
+    if (configuration != null) {
+      return plan.name.equals(ServerTraining.NODE) ? ServerTraining.record(configuration) : List.of(C1_ONLY);
     }
     return Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of();
   }
@@ -194,10 +194,10 @@ final class Child {
     String dist = System.getProperty("spike.dist");
     if (dist != null) {
       command.add("@" + Path.of(dist, "server.flags"));
-      command.addAll(ahead(Path.of(dist, ServerTraining.CACHE)));
+      command.addAll(aotOptions(Path.of(dist, ServerTraining.CACHE)));
     }
     if (plan.data == null) {
-      command.add(QUICK);
+      command.add(C1_ONLY);
     } else {
       int young = Math.min(YOUNG_MEGABYTES, plan.heapMegabytes / 3);
       command.addAll(List.of("-XX:NewSize=" + young + "m", "-Xms" + 2 * young + "m"));

@@ -29,7 +29,7 @@ public final class ControlClient implements AutoCloseable {
   }
 
   /** Sends one request and waits for the response. */
-  public static List<List<String>> ask(DevFile cluster, String... words) throws IOException, DevException {
+  public static List<List<String>> requestOnce(DevFile cluster, String... words) throws IOException, DevException {
     try (ControlClient client = connect(cluster)) {
       return client.request(words);
     }
@@ -48,13 +48,13 @@ public final class ControlClient implements AutoCloseable {
   public List<List<String>> request(String... words) throws IOException, DevException {
     channel.write(ByteBuffer.wrap((String.join("\t", words) + "\n").getBytes(StandardCharsets.UTF_8)));
     BufferedReader in = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
-    List<List<String>> answer = new ArrayList<>();
+    List<List<String>> response = new ArrayList<>();
     for (String line; (line = in.readLine()) != null;) {
       if (line.equals("ok"))
-        return answer;
+        return response;
       if (line.startsWith("error "))
         throw new DevException(line.substring("error ".length()));
-      answer.add(List.of(line.substring(1).split("\t", -1)));
+      response.add(List.of(line.substring(1).split("\t", -1)));
     }
     throw new DevException("'spike dev' exited before completing its response");
   }

@@ -42,7 +42,7 @@ final class ControlServer implements AutoCloseable {
   interface Call {
 
     /** Keeps the connection open after the response, and runs {@code action} when the client disconnects. */
-    void onHangUp(Runnable action);
+    void onDisconnect(Runnable action);
   }
 
   private final ServerSocketChannel server;
@@ -85,7 +85,7 @@ final class ControlServer implements AutoCloseable {
   }
 
   private void serve(SocketChannel channel) {
-    HangUp hangUp = new HangUp();
+    DisconnectHook hook = new DisconnectHook();
     try (channel;
         BufferedReader in = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8));
         PrintWriter out = new PrintWriter(Channels.newWriter(channel, StandardCharsets.UTF_8), false)) {
@@ -93,7 +93,7 @@ final class ControlServer implements AutoCloseable {
       if (request == null)
         return;
       try {
-        handler.handle(List.of(request.split("\t")), hangUp)
+        handler.handle(List.of(request.split("\t")), hook)
             .forEach(words -> out.println(" " + String.join("\t", words)));
         out.println("ok");
       } catch (DevException e) {
@@ -102,29 +102,29 @@ final class ControlServer implements AutoCloseable {
         out.println("error the cluster is shutting down");
       }
       out.flush();
-      if (hangUp.isWanted())
+      if (hook.isRegistered())
         in.readLine();
     } catch (IOException e) {
       LOG.debug("a client of {} disconnected: {}", socket, e.getMessage());
     } finally {
-      hangUp.run();
+      hook.run();
     }
   }
 
   /** Used only by its connection's thread. */
-  private static final class HangUp implements Call {
+  private static final class DisconnectHook implements Call {
 
     private Runnable action = () -> {};
-    private boolean wanted;
+    private boolean registered;
 
     @Override
-    public void onHangUp(Runnable callback) {
+    public void onDisconnect(Runnable callback) {
       action = callback;
-      wanted = true;
+      registered = true;
     }
 
-    boolean isWanted() {
-      return wanted;
+    boolean isRegistered() {
+      return registered;
     }
 
     void run() {

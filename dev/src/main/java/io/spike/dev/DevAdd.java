@@ -19,7 +19,7 @@ record DevAdd() implements DevVerb {
   @Override
   public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
     given.arguments(0, 0);
-    String name = ControlClient.ask(DevVerb.running(given), "add").getFirst().getLast();
+    String name = ControlClient.requestOnce(DevVerb.running(given), "add").getFirst().getLast();
     err.println("started " + name + "; to add it to the cluster, run './spike operator members add " + name + "'");
     return ExitCode.OK;
   }

@@ -82,7 +82,7 @@ final class DevCluster implements AutoCloseable {
     this.recovery = new DevRecovery(directory.recovery(), layout, identities);
     this.shutdown = shutdown;
     this.err = err;
-    this.restarts = new Restarts(this::startAgain,
+    this.restarts = new Restarts(this::restart,
         (task, time) -> timer.schedule(task, time.toNanos(), TimeUnit.NANOSECONDS), System::nanoTime, err::println);
     this.vaultPort = vaultPort;
     layout.keepers().forEach(keeper -> keepers.put(keeper.name(), child(plan(keeper), "/spike/keeper/")));
@@ -98,7 +98,7 @@ final class DevCluster implements AutoCloseable {
   static void run(Settings settings, PrintWriter out, PrintWriter err) throws IOException, DevException {
     // Before the directory is opened, which deletes the cluster with --fresh.
     settings.variables.requireNodes(settings.fresh || !DevDirectory.isOurs(settings.data)
-        ? orThree(settings.nodes)
+        ? orDefault(settings.nodes)
         : Layout.load(settings.data).nodes().size());
     Shutdown shutdown = Shutdown.install();
     try (DevDirectory directory = DevDirectory.open(settings.data, settings.fresh)) {
@@ -119,13 +119,13 @@ final class DevCluster implements AutoCloseable {
   Child add() throws IOException, DevException {
     Child child;
     synchronized (this) {
-      Layout more;
+      Layout extended;
       try (Ports ports = new Ports()) {
-        more = layout.withNode(ports);
+        extended = layout.withNode(ports);
       }
-      more.store(directory.root());
-      layout = more;
-      Layout.Nexus node = more.nodes().getLast();
+      extended.store(directory.root());
+      layout = extended;
+      Layout.Nexus node = extended.nodes().getLast();
       child = child(plan(node), "/spike/nexus/");
       nodes.put(node.name(), child);
       writeFile();
@@ -161,7 +161,7 @@ final class DevCluster implements AutoCloseable {
     if (!child.isRunning())
       return Optional.empty();
     return layout.nodes().stream().filter(node -> node.name().equals(child.plan().name()))
-        .findAny().map(node -> HealthProbe.ask(node.healthPort()));
+        .findAny().map(node -> HealthProbe.fetch(node.healthPort()));
   }
 
   /** Starts a process and waits until it accepts requests; throws if its ports are in use. */
@@ -177,11 +177,11 @@ final class DevCluster implements AutoCloseable {
     child.start();
   }
 
-  private synchronized void startAgain(Child child) throws DevException {
-    if (child.isRunning() || !child.isWanted())
+  private synchronized void restart(Child child) throws DevException {
+    if (child.isRunning() || !child.shouldRun())
       return;
     claimPorts(child);
-    child.startAgain();
+    child.restart();
   }
 
   /** One at a time: a port being probed appears in use to everyone else. */
@@ -204,7 +204,7 @@ final class DevCluster implements AutoCloseable {
     timer.shutdownNow();
     end(nodes.values());
     try (recovery) {
-      recovery.refreshBeforeAnEnd();
+      recovery.refreshBeforeStop();
     } finally {
       end(keepers.values());
     }
@@ -213,13 +213,13 @@ final class DevCluster implements AutoCloseable {
   private static Layout layout(Settings settings, DevDirectory directory) throws IOException, DevException {
     try (Ports ports = new Ports()) {
       if (!directory.isUsed()) {
-        Layout layout = Layout.choose(settings.port, orThree(settings.nodes), orThree(settings.keepers), ports);
+        Layout layout = Layout.choose(settings.port, orDefault(settings.nodes), orDefault(settings.keepers), ports);
         layout.store(directory.root());
         return layout;
       }
       Layout layout = Layout.load(directory.root());
-      mustAgree("--nodes", settings.nodes, layout.nodes().size(), directory);
-      mustAgree("--keepers", settings.keepers, layout.keepers().size(), directory);
+      requireMatch("--nodes", settings.nodes, layout.nodes().size(), directory);
+      requireMatch("--keepers", settings.keepers, layout.keepers().size(), directory);
       layout.claim(ports);
       return layout;
     }
@@ -232,14 +232,14 @@ final class DevCluster implements AutoCloseable {
     }
   }
 
-  private static int orThree(int count) {
+  private static int orDefault(int count) {
     return count == 0 ? 3 : count;
   }
 
-  private static void mustAgree(String option, int requested, int have, DevDirectory directory) throws DevException {
-    if (requested != 0 && requested != have) {
+  private static void requireMatch(String option, int requested, int actual, DevDirectory directory) throws DevException {
+    if (requested != 0 && requested != actual) {
       throw new DevException(
-          option + " " + requested + " does not match the cluster in " + directory.root() + ", which has " + have
+          option + " " + requested + " does not match the cluster in " + directory.root() + ", which has " + actual
               + "; omit the flag, or discard the cluster with --fresh");
     }
   }
@@ -287,7 +287,7 @@ final class DevCluster implements AutoCloseable {
   }
 
   private List<String> notServing() {
-    return nodes.values().stream().filter(node -> !health(node).map(Health::serves).orElse(false))
+    return nodes.values().stream().filter(node -> !health(node).map(Health::isServing).orElse(false))
         .map(node -> node.plan().name()).toList();
   }
 
@@ -310,7 +310,7 @@ final class DevCluster implements AutoCloseable {
     boolean again = recovery.exists();
     if (again) {
       awaitListening(keepers.values());
-      recovery.giveBack();
+      recovery.restoreShards();
     }
     startAll(nodes.values());
     awaitListening(keepers.values());
@@ -334,7 +334,7 @@ final class DevCluster implements AutoCloseable {
 
   private void bootstrap() throws DevException {
     for (Child node : nodes.values()) {
-      if (health(node).map(health -> health.answer().initialized()).orElse(false)) {
+      if (health(node).map(health -> health.response().initialized()).orElse(false)) {
         throw new DevException(
             "cannot unseal the cluster in " + directory.root() + ": it is initialized, but its shard file "
                 + directory.recovery() + " is missing; discard the cluster with --fresh");
@@ -356,16 +356,16 @@ final class DevCluster implements AutoCloseable {
   }
 
   private void awaitListening(Child child) throws DevException {
-    shutdown.await(() -> child.plan().listens().getAsBoolean() || !child.isRunning(), START_LIMIT,
-        () -> child.plan().name() + " is not listening on " + child.plan().address() + child.lastWords());
+    shutdown.await(() -> child.plan().isListening().getAsBoolean() || !child.isRunning(), START_LIMIT,
+        () -> child.plan().name() + " is not listening on " + child.plan().address() + child.logTail());
     if (!child.isRunning())
-      throw new DevException(child.plan().name() + " exited during startup" + child.lastWords());
+      throw new DevException(child.plan().name() + " exited during startup" + child.logTail());
   }
 
   /** Call before stopping a process: a Keeper's shard is lost with it. */
-  void beforeEndOf(Child child) throws DevException {
+  void beforeStop(Child child) throws DevException {
     if (keepers.containsValue(child))
-      recovery.refreshBeforeAnEnd();
+      recovery.refreshBeforeStop();
   }
 
   private static void end(Collection<Child> some) throws DevException {
@@ -385,19 +385,19 @@ final class DevCluster implements AutoCloseable {
   }
 
   private Optional<Child> leader() {
-    return nodes.values().stream().filter(node -> health(node).map(Health::leads).orElse(false)).findFirst();
+    return nodes.values().stream().filter(node -> health(node).map(Health::isLeader).orElse(false)).findFirst();
   }
 
   /** The log position, from the first node that reports one. */
   private Optional<Position> position() {
     return nodes.values().stream().flatMap(node -> health(node).stream())
-        .flatMap(health -> Optional.ofNullable(health.answer().position()).stream()).findFirst();
+        .flatMap(health -> Optional.ofNullable(health.response().position()).stream()).findFirst();
   }
 
   /** Only an operator can unseal such a cluster. */
   private boolean sealedByOperator() {
     return nodes.values().stream()
-        .anyMatch(node -> health(node).map(health -> health.answer().sealedByOperator()).orElse(false));
+        .anyMatch(node -> health(node).map(health -> health.response().sealedByOperator()).orElse(false));
   }
 
   private List<String> addresses() {
@@ -414,9 +414,9 @@ final class DevCluster implements AutoCloseable {
       }
 
       @Override
-      public void ended(Child child, long pid, int status, boolean asked) {
+      public void ended(Child child, long pid, int status, boolean requested) {
         identities.withdraw(pid);
-        if (!asked && !shutdown.isAsked())
+        if (!requested && !shutdown.isRequested())
           restarts.ended(child, status);
       }
     });
@@ -426,7 +426,7 @@ final class DevCluster implements AutoCloseable {
     return new Child.Plan(keeper.name(), "io.spike.keeper.KeeperMain",
         Environment.keeper(keeper, identities.endpoint(), identities.trustRoot()), KEEPER_HEAP,
         keeper.address(), null, directory.logOf(keeper.name()), directory.auditOf(keeper.name()),
-        () -> Ports.answers(keeper.port()));
+        () -> Ports.isListening(keeper.port()));
   }
 
   private Child.Plan plan(Layout.Nexus node) {
@@ -444,6 +444,6 @@ final class DevCluster implements AutoCloseable {
     return new Child.Plan(node.name(), "io.spike.nexus.NexusMain",
         environment, settings.heapMegabytes,
         node.address(), data, directory.logOf(node.name()), directory.auditOf(node.name()),
-        () -> HealthProbe.ask(node.healthPort()) != null);
+        () -> HealthProbe.fetch(node.healthPort()) != null);
   }
 }

@@ -12,15 +12,15 @@ final class DevGreeting {
 
   /** Prints {@code ready} and the next steps. */
   static void print(PrintWriter out, Path data, Layout layout, String consoleLink) {
-    boolean usual = data.equals(Path.of(DevFile.DEFAULT_DIRECTORY).toAbsolutePath().normalize());
-    String option = usual ? "" : " --data " + ShellWord.of(data.toString());
+    boolean isDefault = data.equals(Path.of(DevFile.DEFAULT_DIRECTORY).toAbsolutePath().normalize());
+    String option = isDefault ? "" : " --data " + ShellWord.of(data.toString());
     out.println("ready");
     out.println();
     out.println(
         layout.nodes().size() + " Nexus nodes, " + layout.keepers().size() + " Keepers; data and logs in " + data
-            + "; Ctrl-C stops the cluster. From another shell" + (usual ? " in this directory:" : ":"));
+            + "; Ctrl-C stops the cluster. From another shell" + (isDefault ? " in this directory:" : ":"));
     out.println();
-    if (!usual)
+    if (!isDefault)
       out.println("  eval \"$(./spike dev env" + option + ")\"");
     out.println("  ./spike secret put tenants/acme/db/creds user=app password=s3cret");
     out.println("  ./spike secret get tenants/acme/db/creds");

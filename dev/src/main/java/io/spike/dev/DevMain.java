@@ -19,7 +19,7 @@ import java.util.List;
 public final class DevMain {
 
   private static final String HELP = "--help";
-  private static final List<DevVerb> BELOW = List.of(new DevPs(),
+  private static final List<DevVerb> SUBCOMMANDS = List.of(new DevPs(),
       new DevProcess("stop", "Stop a process (SIGTERM)."),
       new DevProcess("start", "Start a stopped or killed process and wait until it is listening."),
       new DevProcess("kill", "Kill a process (SIGKILL)."), new DevAdd(), new DevEnv(), new DevAs(), new DevIssueSvid());
@@ -43,7 +43,7 @@ public final class DevMain {
 
   private static Command tree(DevVerb top) {
     Command dev = withHelp(top.command());
-    BELOW.forEach(verb -> dev.with(withHelp(verb.command())));
+    SUBCOMMANDS.forEach(verb -> dev.with(withHelp(verb.command())));
     return dev;
   }
 
@@ -61,7 +61,7 @@ public final class DevMain {
         return ExitCode.OK;
       }
       String name = given.command().name();
-      return BELOW.stream().filter(verb -> verb.command().name().equals(name)).findFirst().orElse(start)
+      return SUBCOMMANDS.stream().filter(verb -> verb.command().name().equals(name)).findFirst().orElse(start)
           .run(given, out, err);
     } catch (CommandException e) {
       err.println("Error: " + e.getMessage());

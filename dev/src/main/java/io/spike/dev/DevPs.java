@@ -31,7 +31,7 @@ final class DevPs implements DevVerb {
     Format format = Format.named(given.value("--format", ""));
     Table table = new Table("NAME", "ROLE", "PID", "ADDRESS", "DATA");
     List<Fields> processes = new ArrayList<>();
-    for (List<String> row : ControlClient.ask(DevVerb.running(given), "ps")) {
+    for (List<String> row : ControlClient.requestOnce(DevVerb.running(given), "ps")) {
       table.row(row.stream().map(cell -> cell.equals("0") ? "-" : cell).toArray(String[]::new));
       processes.add(new Fields().add("name", row.get(0)).add("role", row.get(1)).add("pid", Long.parseLong(row.get(2)))
           .add("address", row.get(3)).add("data", row.get(4)));

@@ -34,7 +34,7 @@ final class DevRecovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DevRecovery.class);
 
   /** A newly started Keeper is slow on a busy machine. */
-  private static final Duration GIVE_BACK_LIMIT = Duration.ofSeconds(60);
+  private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path file;
   private final Layout layout;
@@ -62,13 +62,13 @@ final class DevRecovery implements AutoCloseable {
   }
 
   /** Sends each Keeper its shard, as Bootstrap does. They must be listening and empty. */
-  synchronized void giveBack() throws IOException, DevException {
+  synchronized void restoreShards() throws IOException, DevException {
     byte[] text = Files.readAllBytes(file);
     List<Shard> shards = parse(text);
     try (SvidSource bootstrap = identities.source("/spike/bootstrap");
-        KeeperClient patient = client(bootstrap, GIVE_BACK_LIMIT)) {
+        KeeperClient restoreClient = client(bootstrap, RESTORE_TIMEOUT)) {
       for (Shard shard : shards) {
-        patient.contribute(shard.index(), shard.value(), false);
+        restoreClient.contribute(shard.index(), shard.value(), false);
         lines.put(shard.index(), line(shard));
       }
       stored = text;
@@ -89,8 +89,8 @@ final class DevRecovery implements AutoCloseable {
    * @return whether all Keepers returned their shard
    */
   synchronized boolean refresh() throws IOException {
-    int answers = ask();
-    if (answers < layout.threshold() || lines.size() < layout.keepers().size())
+    int responses = fetchShards();
+    if (responses < layout.threshold() || lines.size() < layout.keepers().size())
       return false;
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     lines.values().forEach(text::writeBytes);
@@ -99,11 +99,11 @@ final class DevRecovery implements AutoCloseable {
       write(now);
       stored = now;
     }
-    return answers == layout.keepers().size();
+    return responses == layout.keepers().size();
   }
 
   /** Refreshes the file, if any, before a Keeper or the cluster stops: the root key may have been rotated. */
-  synchronized void refreshBeforeAnEnd() throws DevException {
+  synchronized void refreshBeforeStop() throws DevException {
     try {
       if (exists())
         refresh();
@@ -121,20 +121,20 @@ final class DevRecovery implements AutoCloseable {
   }
 
   /** The number of Keepers that returned a shard. */
-  private int ask() {
-    int answers = 0;
+  private int fetchShards() {
+    int responses = 0;
     try {
       for (int index = 1; index <= keepers.size(); index++) {
-        if (ask(index))
-          answers++;
+        if (fetchShard(index))
+          responses++;
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return answers;
+    return responses;
   }
 
-  private boolean ask(int index) throws InterruptedException {
+  private boolean fetchShard(int index) throws InterruptedException {
     try {
       Optional<SecretBytes> value = keepers.shard(index);
       if (value.isEmpty())

@@ -51,13 +51,13 @@ final class DevRequests implements ControlServer.Handler {
   }
 
   private static String role(Health health) {
-    if (!health.answer().initialized())
+    if (!health.response().initialized())
       return "uninitialized";
-    return health.answer().sealed() ? "sealed" : health.answer().role().wire();
+    return health.response().sealed() ? "sealed" : health.response().role().wire();
   }
 
   private List<List<String>> stop(Child child) throws DevException {
-    cluster.beforeEndOf(child);
+    cluster.beforeStop(child);
     child.requestStop();
     child.awaitStopped();
     return List.of(List.of("stopped", child.plan().name()));
@@ -72,7 +72,7 @@ final class DevRequests implements ControlServer.Handler {
   }
 
   private List<List<String>> kill(Child child) throws DevException {
-    cluster.beforeEndOf(child);
+    cluster.beforeStop(child);
     child.kill();
     return List.of(List.of("killed", child.plan().name()));
   }
@@ -84,7 +84,7 @@ final class DevRequests implements ControlServer.Handler {
 
   private List<List<String>> as(String id, ControlServer.Call call) throws DevException {
     DevSocket socket = cluster.identities().serve(parse(id));
-    call.onHangUp(socket::close);
+    call.onDisconnect(socket::close);
     return List.of(List.of(socket.endpoint()));
   }
 

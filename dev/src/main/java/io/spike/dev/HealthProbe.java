@@ -21,15 +21,15 @@ final class HealthProbe {
    *
    * @param status 200 leader, 429 serving follower, 501 not initialized, 503 sealed or without a leader
    */
-  record Health(int status, HealthAnswer answer) {
+  record Health(int status, HealthAnswer response) {
 
     /** Whether the node serves requests, as leader or follower. */
-    boolean serves() {
-      return leads() || status == 429;
+    boolean isServing() {
+      return isLeader() || status == 429;
     }
 
     /** Whether a write to this node would succeed now. */
-    boolean leads() {
+    boolean isLeader() {
       return status == 200;
     }
   }
@@ -37,11 +37,11 @@ final class HealthProbe {
   private HealthProbe() {}
 
   /** Queries the health endpoint on {@code port}; null if it does not respond. */
-  static @Nullable Health ask(int port) {
+  static @Nullable Health fetch(int port) {
     HttpURLConnection connection = null;
     try {
-      URI place = URI.create("http://127.0.0.1:" + port + Routes.HEALTH);
-      connection = (HttpURLConnection) place.toURL().openConnection(Proxy.NO_PROXY);
+      URI uri = URI.create("http://127.0.0.1:" + port + Routes.HEALTH);
+      connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
       // A keep-alive connection would delay a node's shutdown.
       connection.setRequestProperty("Connection", "close");
       connection.setConnectTimeout(TIMEOUT_MILLIS);

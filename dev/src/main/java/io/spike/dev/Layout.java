@@ -27,9 +27,9 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
   /** SPIKE's default Keeper port. */
   static final int FIRST_PORT = 8443;
   /** Offset from a Keeper's port to the matching node's, SPIKE's 8553. */
-  private static final int TO_NEXUS = 110;
+  private static final int NEXUS_PORT_OFFSET = 110;
   /** After {@code spike dev} is killed, its processes need a moment to exit. */
-  private static final Duration LETTING_GO = Duration.ofSeconds(2);
+  private static final Duration PORT_RELEASE_TIMEOUT = Duration.ofSeconds(2);
   private static final int STRIDE = 100;
 
   /** A Nexus node's ports: API, Raft, and health without TLS. */
@@ -66,7 +66,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
     }
     List<Nexus> nodes = new ArrayList<>();
     for (int i = 0; i < nodeCount; i++) {
-      int api = ports.next(first + TO_NEXUS + i * STRIDE);
+      int api = ports.next(first + NEXUS_PORT_OFFSET + i * STRIDE);
       int raft = ports.next(api + 1);
       nodes.add(new Nexus(nodeName(i + 1), api, raft, ports.next(raft + 1)));
     }
@@ -163,7 +163,7 @@ record Layout(UUID group, List<Nexus> nodes, List<Keeper> keepers) {
   }
 
   private static void claim(int port, String name, Ports ports) throws DevException {
-    if (!ports.take(port, LETTING_GO)) {
+    if (!ports.take(port, PORT_RELEASE_TIMEOUT)) {
       throw new DevException("port " + port + " of " + name
           + " is in use by another process; stop that process, or start a new cluster with --data or --fresh");
     }

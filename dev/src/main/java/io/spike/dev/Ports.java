@@ -23,8 +23,8 @@ final class Ports implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(20);
 
   /** An otherwise unused loopback address. Binding a port here marks the same port on {@code 127.0.0.1} as reserved. */
-  static final InetAddress SIGN = address(127, 0, 83, 80);
-  private static final Map<Integer, ServerSocket> SIGNS = new ConcurrentHashMap<>();
+  static final InetAddress RESERVATION_ADDRESS = address(127, 0, 83, 80);
+  private static final Map<Integer, ServerSocket> RESERVATIONS = new ConcurrentHashMap<>();
 
   private final List<ServerSocket> held = new ArrayList<>();
 
@@ -40,16 +40,16 @@ final class Ports implements AutoCloseable {
   /** Reserves this port; false if it is in use. */
   boolean take(int port) throws DevException {
     try {
-      ServerSocket sign = SIGNS.containsKey(port) ? null : new ServerSocket(port, 1, SIGN);
+      ServerSocket reservation = RESERVATIONS.containsKey(port) ? null : new ServerSocket(port, 1, RESERVATION_ADDRESS);
       try {
         held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
       } catch (IOException e) {
-        if (sign != null)
-          sign.close();
+        if (reservation != null)
+          reservation.close();
         throw e;
       }
-      if (sign != null)
-        SIGNS.put(port, sign);
+      if (reservation != null)
+        RESERVATIONS.put(port, reservation);
       return true;
     } catch (java.net.BindException _) {
       return false;
@@ -82,7 +82,7 @@ final class Ports implements AutoCloseable {
   }
 
   /** Whether a loopback port accepts connections. */
-  static boolean answers(int port) {
+  static boolean isListening(int port) {
     try (java.net.Socket socket = new java.net.Socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1000);
       return true;

@@ -25,21 +25,21 @@ final class Readiness {
 
   private final Supplier<Optional<Set<String>>> membership;
   private final LongSupplier nanoTime;
-  private long asked;
+  private long lastFetched;
   private Optional<Set<String>> members = Optional.empty();
 
   /** @param membership the names of the voters; empty while they are unknown */
   Readiness(Supplier<Optional<Set<String>>> membership, LongSupplier nanoTime) {
     this.membership = membership;
     this.nanoTime = nanoTime;
-    this.asked = nanoTime.getAsLong();
+    this.lastFetched = nanoTime.getAsLong();
   }
 
   /** Those of {@code notServing} that must serve before the cluster is ready. */
   List<String> pending(List<String> notServing) {
-    if (!notServing.isEmpty() && nanoTime.getAsLong() - asked >= MEMBERSHIP_INTERVAL.toNanos()) {
+    if (!notServing.isEmpty() && nanoTime.getAsLong() - lastFetched >= MEMBERSHIP_INTERVAL.toNanos()) {
       members = membership.get();
-      asked = nanoTime.getAsLong();
+      lastFetched = nanoTime.getAsLong();
     }
     return notServing.stream().filter(name -> members.map(names -> names.contains(name)).orElse(true)).toList();
   }

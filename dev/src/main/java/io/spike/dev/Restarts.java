@@ -16,64 +16,64 @@ final class Restarts {
 
   private static final Backoff BACKOFF = Backoff.of(Duration.ofSeconds(1), Duration.ofMinutes(1));
   /** A run longer than this resets the backoff. */
-  private static final Duration SOON = Duration.ofMinutes(2);
+  private static final Duration BACKOFF_RESET = Duration.ofMinutes(2);
 
   /** Starts a process unless it is running or was stopped. */
   interface Starter {
     /** Does not wait until it listens. */
-    void startAgain(Child child) throws DevException;
+    void restart(Child child) throws DevException;
   }
 
   /** The consecutive restarts of one process, and when it was last started. */
-  private record Past(long restarts, long started) {}
+  private record History(long restarts, long started) {}
 
   private final Starter starter;
-  private final BiConsumer<Runnable, Duration> later;
+  private final BiConsumer<Runnable, Duration> scheduler;
   private final LongSupplier nanos;
-  private final Consumer<String> tell;
-  private final Map<Child, Past> pasts = new HashMap<>();
+  private final Consumer<String> report;
+  private final Map<Child, History> histories = new HashMap<>();
 
   /**
-   * @param later schedules a task on another thread
+   * @param scheduler schedules a task on another thread
    * @param nanos a clock like {@link System#nanoTime}
-   * @param tell receives one line per exit and per failed start
+   * @param report receives one line per exit and per failed start
    */
-  Restarts(Starter starter, BiConsumer<Runnable, Duration> later, LongSupplier nanos, Consumer<String> tell) {
+  Restarts(Starter starter, BiConsumer<Runnable, Duration> scheduler, LongSupplier nanos, Consumer<String> report) {
     this.starter = starter;
-    this.later = later;
+    this.scheduler = scheduler;
     this.nanos = nanos;
-    this.tell = tell;
+    this.report = report;
   }
 
   synchronized void started(Child child) {
-    Past past = pasts.get(child);
-    pasts.put(child, new Past(past == null ? 0 : past.restarts, nanos.getAsLong()));
+    History history = histories.get(child);
+    histories.put(child, new History(history == null ? 0 : history.restarts, nanos.getAsLong()));
   }
 
   /** Handles an unexpected exit. */
   void ended(Child child, int status) {
-    again(child, child.plan().name() + " exited unexpectedly with status " + status, child.lastWords());
+    scheduleRestart(child, child.plan().name() + " exited unexpectedly with status " + status, child.logTail());
   }
 
-  private void again(Child child, String what, String more) {
+  private void scheduleRestart(Child child, String what, String details) {
     Duration pause = pause(child);
-    tell.accept(what + "; restarting in " + pause.toSeconds() + " s" + more);
-    later.accept(() -> start(child), pause);
+    report.accept(what + "; restarting in " + pause.toSeconds() + " s" + details);
+    scheduler.accept(() -> start(child), pause);
   }
 
   private void start(Child child) {
     try {
-      starter.startAgain(child);
+      starter.restart(child);
     } catch (DevException e) {
-      again(child, String.valueOf(e.getMessage()), "");
+      scheduleRestart(child, String.valueOf(e.getMessage()), "");
     }
   }
 
   private synchronized Duration pause(Child child) {
     long now = nanos.getAsLong();
-    Past past = pasts.getOrDefault(child, new Past(0, now));
-    long restarts = now - past.started > SOON.toNanos() ? 0 : past.restarts;
-    pasts.put(child, new Past(restarts + 1, past.started));
+    History history = histories.getOrDefault(child, new History(0, now));
+    long restarts = now - history.started > BACKOFF_RESET.toNanos() ? 0 : history.restarts;
+    histories.put(child, new History(restarts + 1, history.started));
     return BACKOFF.delay(restarts);
   }
 }

@@ -34,7 +34,7 @@ final class ServerTraining {
   /** The node that records the training run. */
   static final String NODE = "nexus-1";
   /** System property of {@code spike dev}: the file to which that node writes its AOT configuration on exit. */
-  static final String NOTES = "spike.training";
+  static final String RECORDING_PROPERTY = "spike.training";
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(100);
@@ -57,13 +57,13 @@ final class ServerTraining {
     Files.deleteIfExists(cache);
     Path work = Files.createTempDirectory("spike-training-");
     try {
-      Path notes = work.resolve("notes");
+      Path configuration = work.resolve("configuration");
       List<String> server = List.of(java.toString(), "@" + dist.resolve("server.flags"), "-cp",
           dist.resolve("lib") + "/*");
-      rehearse(with(server, Child.QUICK, "-D" + NOTES + "=" + notes, "-Dspike.dist=" + dist, Spike.class.getName(),
+      runTraining(with(server, Child.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration, "-Dspike.dist=" + dist, Spike.class.getName(),
           "dev", "--data",
           work.resolve("data").toString(), "--keepers", "1", "--port", PORT), work);
-      finish(with(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + notes, "-XX:AOTCache=" + cache), work);
+      finish(with(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache), work);
     } finally {
       Trees.delete(work);
     }
@@ -82,32 +82,32 @@ final class ServerTraining {
    * The JVM options for recording. The cache marks the methods that reached the optimizing compiler, so its thresholds
    * are lowered until a short run gets the request path there.
    */
-  static List<String> record(String notes) {
-    return List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + notes, "-XX:Tier3InvocationThreshold=50",
+  static List<String> record(String configuration) {
+    return List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + configuration, "-XX:Tier3InvocationThreshold=50",
         "-XX:Tier0InvokeNotifyFreqLog=5", "-XX:Tier3InvokeNotifyFreqLog=5", "-XX:Tier4InvocationThreshold=60",
         "-XX:Tier3DelayOn=100000", "-XX:Tier3LoadFeedback=100000", "-XX:Tier4LoadFeedback=100000");
   }
 
   /** Starts the cluster, sends it requests and stops it. */
-  private static void rehearse(List<String> command, Path work) throws IOException, InterruptedException {
+  private static void runTraining(List<String> command, Path work) throws IOException, InterruptedException {
     Process dev = start(command, work);
     try {
       long end = System.nanoTime() + LIMIT.toNanos();
       Path ready = work.resolve("data").resolve(DevFile.NAME);
       while (!Files.exists(ready)) {
         if (!dev.isAlive() || System.nanoTime() > end) {
-          throw new IOException("the training cluster did not start: " + said(work));
+          throw new IOException("the training cluster did not start: " + output(work));
         }
         LockSupport.parkNanos(POLL.toNanos());
       }
-      askFor(DevFile.read(ready));
+      sendLoad(DevFile.read(ready));
     } finally {
       dev.destroy();
       end(dev, work);
     }
   }
 
-  private static void askFor(DevFile cluster) throws IOException, InterruptedException {
+  private static void sendLoad(DevFile cluster) throws IOException, InterruptedException {
     SpiffeId nexus = new SpiffeId(cluster.trustRoot(), "/spike/nexus");
     try (SvidSource identity = WorkloadSvidSource.open(cluster.socket(), IDENTITY_LIMIT, _ -> true);
         SpikeClient client = SpikeClient
@@ -149,12 +149,12 @@ final class ServerTraining {
   private static void lead(DevFile cluster, SpikeClient client, SecretValues values) throws IOException {
     try {
       if (!NODE.equals(client.cluster().leader())) {
-        ControlClient.ask(cluster, "kill", "leader");
+        ControlClient.requestOnce(cluster, "kill", "leader");
         client.put("tenants/acme/db/0", values);
       }
       // The second leader transfers leadership to the recording node, the only one left.
       if (!NODE.equals(client.cluster().leader())) {
-        ControlClient.ask(cluster, "stop", "leader");
+        ControlClient.requestOnce(cluster, "stop", "leader");
       }
     } catch (DevException | SpikeException e) {
       LOG.warn("the AOT cache lacks the classes that only a leader loads: {}", e.getMessage());
@@ -164,13 +164,13 @@ final class ServerTraining {
   private static void finish(List<String> command, Path work) throws IOException, InterruptedException {
     int status = end(start(command, work), work);
     if (status != 0) {
-      throw new IOException("the JVM did not create an AOT cache, exit status " + status + ": " + said(work));
+      throw new IOException("the JVM did not create an AOT cache, exit status " + status + ": " + output(work));
     }
   }
 
   private static Process start(List<String> command, Path work) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
-        .redirectOutput(work.resolve("said").toFile());
+        .redirectOutput(work.resolve("output").toFile());
     builder.environment().keySet().removeIf(name -> name.startsWith("SPIKE_") && !name.equals("SPIKE_CI_MARK"));
     builder.environment().keySet().removeAll(ForeignAgents.VARIABLES);
     return builder.start();
@@ -179,12 +179,12 @@ final class ServerTraining {
   private static int end(Process process, Path work) throws IOException, InterruptedException {
     if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new IOException("training took more than " + LIMIT.toSeconds() + " s: " + said(work));
+      throw new IOException("training took more than " + LIMIT.toSeconds() + " s: " + output(work));
     }
     return process.exitValue();
   }
 
-  private static String said(Path work) throws IOException {
-    return Files.readString(work.resolve("said")).strip();
+  private static String output(Path work) throws IOException {
+    return Files.readString(work.resolve("output")).strip();
   }
 }

@@ -15,7 +15,7 @@ final class Shutdown {
   private static final Duration UNWIND_LIMIT = Duration.ofSeconds(40);
   private static final Duration STEP = Duration.ofMillis(50);
 
-  private final CountDownLatch asked = new CountDownLatch(1);
+  private final CountDownLatch requested = new CountDownLatch(1);
   private final CountDownLatch done = new CountDownLatch(1);
 
   /** Thrown from {@link #await} on shutdown. */
@@ -39,7 +39,7 @@ final class Shutdown {
   /** Waits for {@code time}; throws {@link Asked} as soon as shutdown is requested. */
   void await(Duration time) {
     try {
-      if (asked.await(time.toNanos(), TimeUnit.NANOSECONDS))
+      if (requested.await(time.toNanos(), TimeUnit.NANOSECONDS))
         throw new Asked();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -48,17 +48,17 @@ final class Shutdown {
   }
 
   /** Waits until {@code condition} holds; after {@code limit}, throws {@link DevException} with the message. */
-  void await(BooleanSupplier condition, Duration limit, Supplier<String> complaint) throws DevException {
+  void await(BooleanSupplier condition, Duration limit, Supplier<String> timeoutMessage) throws DevException {
     long deadline = System.nanoTime() + limit.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0)
-        throw new DevException(complaint.get());
+        throw new DevException(timeoutMessage.get());
       await(STEP);
     }
   }
 
-  boolean isAsked() {
-    return asked.getCount() == 0;
+  boolean isRequested() {
+    return requested.getCount() == 0;
   }
 
   /** Signals that cleanup is complete. */
@@ -67,7 +67,7 @@ final class Shutdown {
   }
 
   private void unwind() {
-    asked.countDown();
+    requested.countDown();
     try {
       if (!done.await(UNWIND_LIMIT.toSeconds(), TimeUnit.SECONDS))
         Runtime.getRuntime().halt(1);

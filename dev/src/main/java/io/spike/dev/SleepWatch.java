@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 final class SleepWatch {
 
   /** Larger than an ordinary clock correction. */
-  private static final Duration NAP = Duration.ofSeconds(2);
+  private static final Duration MIN_SLEEP = Duration.ofSeconds(2);
 
   private final InstantSource clock;
   private final LongSupplier nanos;
@@ -21,18 +21,18 @@ final class SleepWatch {
   SleepWatch(InstantSource clock, LongSupplier nanos) {
     this.clock = clock;
     this.nanos = nanos;
-    before = ahead();
+    before = clockOffset();
   }
 
   /** Whether the machine has slept since the last call. */
   boolean hasSlept() {
-    long now = ahead();
-    boolean slept = now - before > NAP.toMillis();
+    long now = clockOffset();
+    boolean slept = now - before > MIN_SLEEP.toMillis();
     before = now;
     return slept;
   }
 
-  private long ahead() {
+  private long clockOffset() {
     return clock.millis() - nanos.getAsLong() / 1_000_000;
   }
 }

@@ -23,10 +23,10 @@ public final class Trees {
       }
 
       @Override
-      public FileVisitResult postVisitDirectory(Path place, @Nullable IOException failure) throws IOException {
+      public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException failure) throws IOException {
         if (failure != null)
           throw failure;
-        Files.delete(place);
+        Files.delete(directory);
         return FileVisitResult.CONTINUE;
       }
     });

@@ -52,14 +52,14 @@ final class VaultLogin {
     try (SvidSource identity = WorkloadSvidSource.open(socket, TIMEOUT, _ -> true);
         HttpClient client = HttpClient.newBuilder().sslContext(Tls.client(identity, roles::isNexus))
             .sslParameters(Tls.parameters()).connectTimeout(TIMEOUT).build()) {
-      HttpResponse<byte[]> answer = client.send(
+      HttpResponse<byte[]> response = client.send(
           HttpRequest.newBuilder(URI.create(cluster.addresses().getFirst() + "/v1/auth/cert/login")).timeout(TIMEOUT)
               .POST(BodyPublishers.noBody()).build(),
           BodyHandlers.ofByteArray());
-      if (answer.statusCode() != 200) {
-        throw new IOException("login failed with HTTP status " + answer.statusCode());
+      if (response.statusCode() != 200) {
+        throw new IOException("login failed with HTTP status " + response.statusCode());
       }
-      RawJson auth = Objects.requireNonNull(RawJson.parse(answer.body()).members().get("auth"));
+      RawJson auth = Objects.requireNonNull(RawJson.parse(response.body()).members().get("auth"));
       return Objects.requireNonNull(auth.members().get("client_token")).text();
     }
   }

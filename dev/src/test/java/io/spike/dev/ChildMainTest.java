@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 final class ChildMainTest {
 
   /** The main class that {@link ChildMain} runs. */
-  static final class Runs {
+  static final class IdleMain {
 
-    private Runs() {}
+    private IdleMain() {}
 
     public static void main(String[] arguments) throws InterruptedException {
       System.out.println("runs");
@@ -23,7 +23,7 @@ final class ChildMainTest {
   @Test
   void childIgnoresSignalsAndExitsWithParent() throws Exception {
     Process child = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-        System.getProperty("java.class.path"), ChildMain.class.getName(), Runs.class.getName()).start();
+        System.getProperty("java.class.path"), ChildMain.class.getName(), IdleMain.class.getName()).start();
     try (BufferedReader out = child.inputReader()) {
       assertThat(out.readLine()).isEqualTo("runs");
       for (String signal : new String[]{"-INT", "-HUP"}) {

@@ -24,7 +24,7 @@ final class ControlServerTest {
   @Test
   void requestAndResponseRoundTrip() throws Exception {
     try (ControlServer _ = ControlServer.start(socket(), (words, _) -> List.of(words, List.of("", "b c")))) {
-      assertThat(ControlClient.ask(cluster(), "one", "two words"))
+      assertThat(ControlClient.requestOnce(cluster(), "one", "two words"))
           .containsExactly(List.of("one", "two words"), List.of("", "b c"));
     }
   }
@@ -34,23 +34,23 @@ final class ControlServerTest {
     try (ControlServer _ = ControlServer.start(socket(), (words, _) -> {
       throw new DevException("unknown process '" + words.getFirst() + "'");
     })) {
-      assertThatThrownBy(() -> ControlClient.ask(cluster(), "nexus-9")).isInstanceOf(DevException.class)
+      assertThatThrownBy(() -> ControlClient.requestOnce(cluster(), "nexus-9")).isInstanceOf(DevException.class)
           .hasMessage("unknown process 'nexus-9'");
     }
   }
 
   @Test
   void cleanupRunsWhenClientDisconnects() throws Exception {
-    CountDownLatch takenBack = new CountDownLatch(1);
+    CountDownLatch cleanedUp = new CountDownLatch(1);
     try (ControlServer _ = ControlServer.start(socket(), (_, call) -> {
-      call.onHangUp(takenBack::countDown);
+      call.onDisconnect(cleanedUp::countDown);
       return List.of();
     })) {
       try (ControlClient line = ControlClient.connect(cluster())) {
         line.request("as", "spiffe://spike.ist/x");
-        assertThat(takenBack.getCount()).isEqualTo(1);
+        assertThat(cleanedUp.getCount()).isEqualTo(1);
       }
-      assertThat(takenBack.await(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(cleanedUp.await(10, TimeUnit.SECONDS)).isTrue();
     }
   }
 

@@ -62,10 +62,10 @@ final class DevRecoveryTest {
 
   @Test
   void refreshFollowsRotationAndKeepsUnreachableShard() throws Exception {
-    shareSet(OLD, 1, 2, 3);
+    contribute(OLD, 1, 2, 3);
     assertThat(recovery.refresh()).isTrue();
     assertThat(lines()).containsExactly(line(1, OLD), line(2, OLD), line(3, OLD));
-    shareSet(NEW, 1, 2, 3);
+    contribute(NEW, 1, 2, 3);
     keepers.get(2).close();
     assertThat(recovery.refresh()).isFalse();
     assertThat(lines()).containsExactly(line(1, NEW), line(2, NEW), line(3, OLD));
@@ -73,9 +73,9 @@ final class DevRecoveryTest {
 
   @Test
   void refreshBelowThresholdChangesNothing() throws Exception {
-    shareSet(OLD, 1, 2, 3);
+    contribute(OLD, 1, 2, 3);
     recovery.refresh();
-    shareSet(NEW, 1);
+    contribute(NEW, 1);
     keepers.get(1).close();
     keepers.get(2).close();
     assertThat(recovery.refresh()).isFalse();
@@ -84,17 +84,17 @@ final class DevRecoveryTest {
 
   @Test
   void refreshBeforeStopUpdatesOnlyExistingFile() throws Exception {
-    shareSet(OLD, 1, 2, 3);
-    recovery.refreshBeforeAnEnd();
+    contribute(OLD, 1, 2, 3);
+    recovery.refreshBeforeStop();
     assertThat(recovery.exists()).isFalse();
     recovery.refresh();
-    shareSet(NEW, 1, 2, 3);
-    recovery.refreshBeforeAnEnd();
+    contribute(NEW, 1, 2, 3);
+    recovery.refreshBeforeStop();
     assertThat(lines()).containsExactly(line(1, NEW), line(2, NEW), line(3, NEW));
   }
 
   /** Sends these Keepers a shard for the root epoch. Every byte of the shard is the epoch number. */
-  private void shareSet(int epoch, int... indexes) throws Exception {
+  private void contribute(int epoch, int... indexes) throws Exception {
     List<URI> addresses = layout.keepers().stream().map(keeper -> URI.create(keeper.address())).toList();
     byte[] bytes = new byte[32];
     Arrays.fill(bytes, (byte) epoch);

@@ -39,7 +39,7 @@ class ForeignAgentsTest {
   @ParameterizedTest
   @ValueSource(strings = {"nexus", "keeper", "bootstrap", "dev --port 1024 --data data"})
   void keyHoldingProcessesRejectAgentFromEnvironment(String command) throws Exception {
-    assertThat(said(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent() + "=token=canary"), command)).containsOnlyOnce(
+    assertThat(runAndFail(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent() + "=token=canary"), command)).containsOnlyOnce(
         "JAVA_TOOL_OPTIONS loads an external agent into a process that holds keys (" + agent()
             + "); remove the option, or set"
             + " SPIKE_ALLOW_AGENTS=true to allow it")
@@ -49,16 +49,16 @@ class ForeignAgentsTest {
   @Test
   void agentInOptionsFileIsRejected() throws Exception {
     Path options = Files.writeString(directory.resolve("options"), agent());
-    assertThat(said(List.of(), Map.of("JDK_JAVA_OPTIONS", "@" + options), "keeper"))
+    assertThat(runAndFail(List.of(), Map.of("JDK_JAVA_OPTIONS", "@" + options), "keeper"))
         .contains("JDK_JAVA_OPTIONS loads an external agent");
   }
 
   /** Startup then continues until it fails on the missing Workload API. */
   @Test
   void explicitlyAllowedAgentIsAccepted() throws Exception {
-    assertThat(said(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent(), "SPIKE_ALLOW_AGENTS", "true"), "keeper"))
+    assertThat(runAndFail(List.of(), Map.of("JAVA_TOOL_OPTIONS", agent(), "SPIKE_ALLOW_AGENTS", "true"), "keeper"))
         .contains("no Workload API").doesNotContain("external agent");
-    assertThat(said(List.of(agent()), Map.of("JAVA_TOOL_OPTIONS", "-Dany=thing"), "keeper"))
+    assertThat(runAndFail(List.of(agent()), Map.of("JAVA_TOOL_OPTIONS", "-Dany=thing"), "keeper"))
         .contains("no Workload API").doesNotContain("external agent");
   }
 
@@ -73,7 +73,7 @@ class ForeignAgentsTest {
     return "-javaagent:" + jar;
   }
 
-  private String said(List<String> options, Map<String, String> environment, String command) throws Exception {
+  private String runAndFail(List<String> options, Map<String, String> environment, String command) throws Exception {
     List<String> words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     words.addAll(options);
     words.addAll(List.of("-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp",
@@ -86,8 +86,8 @@ class ForeignAgentsTest {
     builder.environment().putAll(environment);
     Process process = builder.start();
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(said).isNotZero();
-    return said;
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isNotZero();
+    return output;
   }
 }

@@ -36,7 +36,7 @@ final class LayoutTest {
 
   @Test
   void skipsPortReservedByAnotherCluster() throws Exception {
-    try (ServerSocket chosen = new ServerSocket(0, 1, Ports.SIGN); Ports ports = new Ports()) {
+    try (ServerSocket chosen = new ServerSocket(0, 1, Ports.RESERVATION_ADDRESS); Ports ports = new Ports()) {
       assertThat(ports.next(chosen.getLocalPort())).isGreaterThan(chosen.getLocalPort());
     }
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Uses real processes with a fake clock and timer. */
 final class RestartsTest {
 
-  private static final int ENDED_ITSELF = 75;
+  private static final int CRASH_STATUS = 75;
 
   @TempDir
   private Path directory;
@@ -27,11 +27,11 @@ final class RestartsTest {
   private final AtomicLong nanos = new AtomicLong();
   private final BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
   private final List<Duration> pauses = new ArrayList<>();
-  private final List<String> told = new ArrayList<>();
-  private final Restarts restarts = new Restarts(Child::startAgain, (task, pause) -> {
+  private final List<String> messages = new ArrayList<>();
+  private final Restarts restarts = new Restarts(Child::restart, (task, pause) -> {
     pauses.add(pause);
     due.add(task);
-  }, nanos::get, told::add);
+  }, nanos::get, messages::add);
 
   /** Crashes if the file named by SPIKE_TEST_BROKEN exists; otherwise runs until it is killed. */
   static final class Program {
@@ -40,7 +40,7 @@ final class RestartsTest {
     public static void main(String[] arguments) throws InterruptedException {
       if (Files.exists(Path.of(System.getenv("SPIKE_TEST_BROKEN")))) {
         System.err.println("fatal error");
-        Runtime.getRuntime().halt(ENDED_ITSELF);
+        Runtime.getRuntime().halt(CRASH_STATUS);
       }
       Thread.sleep(Long.MAX_VALUE);
     }
@@ -63,8 +63,8 @@ final class RestartsTest {
       }
 
       @Override
-      public void ended(Child child, long pid, int status, boolean asked) {
-        if (!asked) {
+      public void ended(Child child, long pid, int status, boolean requested) {
+        if (!requested) {
           restarts.ended(child, status);
         }
       }
@@ -85,13 +85,13 @@ final class RestartsTest {
     next().run();
     Runnable third = next();
     assertThat(pauses).containsExactly(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(4));
-    assertThat(told).hasSize(3).first().isEqualTo("nexus-2 exited unexpectedly with status 75; restarting in 1 s; "
+    assertThat(messages).hasSize(3).first().isEqualTo("nexus-2 exited unexpectedly with status 75; restarting in 1 s; "
         + directory.resolve("log") + " ends with: fatal error");
 
     third.run();
     next();
     nanos.addAndGet(Duration.ofMinutes(3).toNanos());
-    restarts.ended(child, ENDED_ITSELF);
+    restarts.ended(child, CRASH_STATUS);
     assertThat(pauses).as("backoff resets after a long run").last().isEqualTo(Duration.ofSeconds(1));
 
     Files.delete(directory.resolve("broken"));
@@ -113,6 +113,6 @@ final class RestartsTest {
     child.start();
     child.kill();
     assertThat(due).isEmpty();
-    assertThat(told).hasSize(1);
+    assertThat(messages).hasSize(1);
   }
 }

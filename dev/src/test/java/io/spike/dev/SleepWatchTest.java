@@ -13,24 +13,24 @@ final class SleepWatchTest {
   private final AtomicLong nanos = new AtomicLong(-7);
   private final SleepWatch watch = new SleepWatch(() -> Instant.ofEpochMilli(clock.get()), nanos::get);
 
-  private void pass(Duration onTheClock, Duration forTimers) {
-    clock.addAndGet(onTheClock.toMillis());
-    nanos.addAndGet(forTimers.toNanos());
+  private void advance(Duration wallClock, Duration monotonic) {
+    clock.addAndGet(wallClock.toMillis());
+    nanos.addAndGet(monotonic.toNanos());
   }
 
   @Test
   void wallClockJumpCountsAsSleep() {
-    pass(Duration.ofSeconds(5), Duration.ofSeconds(5));
+    advance(Duration.ofSeconds(5), Duration.ofSeconds(5));
     assertThat(watch.hasSlept()).isFalse();
-    pass(Duration.ofHours(8), Duration.ofSeconds(3));
+    advance(Duration.ofHours(8), Duration.ofSeconds(3));
     assertThat(watch.hasSlept()).isTrue();
-    pass(Duration.ofSeconds(5), Duration.ofSeconds(5));
+    advance(Duration.ofSeconds(5), Duration.ofSeconds(5));
     assertThat(watch.hasSlept()).as("reported only once").isFalse();
   }
 
   @Test
   void pausedProcessDoesNotCountAsSleep() {
-    pass(Duration.ofMinutes(3), Duration.ofMinutes(3));
+    advance(Duration.ofMinutes(3), Duration.ofMinutes(3));
     assertThat(watch.hasSlept()).isFalse();
   }
 }
