@@ -67,26 +67,26 @@ final class AllCommand extends BenchVerb {
 
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
-    List<Step> wanted = wanted();
+    List<Step> selected = selectSteps();
     Instant begun = Instant.now();
     // Fail now, not after half an hour.
     write(begun);
-    Progress progress = new Progress(wanted);
-    boolean well = true;
+    Progress progress = new Progress(selected);
+    boolean succeeded = true;
     try {
-      for (Step step : wanted) {
+      for (Step step : selected) {
         out().printf("%n%s%n%s: %s%n", progress.begin(step), step.name(), step.title());
         out().flush();
-        well &= run(step);
+        succeeded &= run(step);
         save(begun);
       }
     } finally {
-      well &= hangUp();
+      succeeded &= stopSharedCluster();
     }
     write(begun);
     out().printf("%nfinished after %s%n", progress);
     out().flush();
-    return well ? Bench.OK : Bench.FAILED;
+    return succeeded ? Bench.OK : Bench.FAILED;
   }
 
   private void write(Instant begun) throws BenchException {
@@ -99,11 +99,11 @@ final class AllCommand extends BenchVerb {
     try {
       write(begun);
     } catch (BenchException e) {
-      complain(e);
+      printError(e);
     }
   }
 
-  private List<Step> wanted() throws CommandException {
+  private List<Step> selectSteps() throws CommandException {
     List<Step> all = new Steps(seconds, rounds, warmUp, many, kills, out()).all();
     List<String> known = all.stream().map(Step::name).toList();
     for (String name : only) {
@@ -117,57 +117,57 @@ final class AllCommand extends BenchVerb {
   private boolean run(Step step) throws InterruptedException {
     try {
       if (!step.isShared())
-        hangUp();
+        stopSharedCluster();
       Outcome outcome = step.work().run(step.isShared() ? shared() : null);
       if (outcome.report() != null)
         reports.put(step.name(), outcome.report());
-      if (!outcome.isWell())
-        leaveBroken();
-      return outcome.isWell();
+      if (!outcome.succeeded())
+        discardClusterIfUnhealthy();
+      return outcome.succeeded();
     } catch (BenchException | RuntimeException e) {
-      complain(e);
-      leaveBroken();
+      printError(e);
+      discardClusterIfUnhealthy();
       return false;
     }
   }
 
   private Shared shared() throws BenchException, InterruptedException {
-    Shared there = shared;
-    if (there == null) {
-      there = new Shared(OwnCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_PERIODS));
-      shared = there;
+    Shared current = shared;
+    if (current == null) {
+      current = new Shared(TemporaryCluster.start(Bench.launcher(), Bench.workDirectory()), new Session(MAX_PERIODS));
+      shared = current;
     }
-    return there;
+    return current;
   }
 
   /** After a failure, discards the shared cluster unless it is still healthy. */
-  private void leaveBroken() throws InterruptedException {
-    Shared there = shared;
-    if (there == null)
+  private void discardClusterIfUnhealthy() throws InterruptedException {
+    Shared current = shared;
+    if (current == null)
       return;
-    try (SpikeClient client = SpikeClient.open(there.cluster().settings())) {
+    try (SpikeClient client = SpikeClient.open(current.cluster().settings())) {
       ClusterHealth.await(client);
     } catch (BenchException | RuntimeException e) {
-      complain(e);
-      hangUp();
+      printError(e);
+      stopSharedCluster();
     }
   }
 
   /** Stops the shared cluster, if any; false on failure. */
-  private boolean hangUp() {
-    Shared there = shared;
+  private boolean stopSharedCluster() {
+    Shared current = shared;
     shared = null;
     try {
-      if (there != null)
-        there.cluster().close();
+      if (current != null)
+        current.cluster().close();
       return true;
     } catch (BenchException | RuntimeException e) {
-      complain(e);
+      printError(e);
       return false;
     }
   }
 
-  private void complain(Exception e) {
+  private void printError(Exception e) {
     err().println("Error: " + (e instanceof BenchException ? e.getMessage() : e) + ".");
   }
 
@@ -187,19 +187,19 @@ final class AllCommand extends BenchVerb {
 
     String begin(Step step) {
       int at = steps.indexOf(step);
-      double pace = (gone() + PRIOR_SECONDS) / (seconds(steps.subList(0, at)) + PRIOR_SECONDS);
+      double pace = (elapsedSeconds() + PRIOR_SECONDS) / (seconds(steps.subList(0, at)) + PRIOR_SECONDS);
       return "step %d of %d, after %s; about %d min remaining".formatted(at + 1, steps.size(), this,
           Math.max(1, Math.round(seconds(steps.subList(at, steps.size())) * pace / SECONDS_PER_MINUTE)));
     }
 
-    private long gone() {
+    private long elapsedSeconds() {
       return Duration.ofNanos(System.nanoTime() - begun).toSeconds();
     }
 
     /** The elapsed time. */
     @Override
     public String toString() {
-      return "%d:%02d min".formatted(gone() / SECONDS_PER_MINUTE, gone() % SECONDS_PER_MINUTE);
+      return "%d:%02d min".formatted(elapsedSeconds() / SECONDS_PER_MINUTE, elapsedSeconds() % SECONDS_PER_MINUTE);
     }
 
     private static long seconds(List<Step> some) {

@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The baseline for writes: plain Ratis, with proposals submitted inside the leader.
  *
- * @param isWanted whether to measure Ratis
+ * @param isEnabled whether to measure Ratis
  * @param minRatio the minimum ratio of our throughput to unbatched Ratis; null for none
  */
-record BaselineOptions(boolean isWanted, @Nullable Double minRatio) {
+record BaselineOptions(boolean isEnabled, @Nullable Double minRatio) {
 
   /** Baseline writers; compared with the round at the same concurrency. */
   static final int WRITERS = 64;
   /** The defaults. */
   static final BaselineOptions NONE = new BaselineOptions(true, null);
 
-  private static final String WITHOUT = "--no-baseline";
+  private static final String NO_BASELINE = "--no-baseline";
   private static final String AT_LEAST = "--at-least";
 
   static Command addTo(Command command) {
@@ -28,14 +28,14 @@ record BaselineOptions(boolean isWanted, @Nullable Double minRatio) {
         .with(Flag.toggle(
             "skip the Ratis-only baselines (unbatched and batched), which otherwise run alternately with writes at "
                 + WRITERS + " in flight",
-            WITHOUT))
+            NO_BASELINE))
         .with(
             Flag.value("X", "fail if throughput at " + WRITERS + " in flight is below X times that of unbatched Ratis",
                 AT_LEAST));
   }
 
   static BaselineOptions of(Parsed given) throws CommandException {
-    return new BaselineOptions(!given.has(WITHOUT), given.has(AT_LEAST) ? given.decimal(AT_LEAST) : null);
+    return new BaselineOptions(!given.has(NO_BASELINE), given.has(AT_LEAST) ? given.decimal(AT_LEAST) : null);
   }
 
   boolean hasMinRatio() {

@@ -29,7 +29,7 @@ final class BaselineSubject {
     this.bytes = bytes;
   }
 
-  private record Running(Path logs, HeldPorts ports, UnbatchedRatis ratis, Combiner combiner) {}
+  private record Running(Path logs, HeldPorts ports, UnbatchedRatis ratis, WriteBatcher batcher) {}
 
   /**
    * Creates the subject.
@@ -48,7 +48,7 @@ final class BaselineSubject {
     try {
       Path logs = Files.createTempDirectory(directory, "baseline-");
       UnbatchedRatis ratis = UnbatchedRatis.start(logs, ports.next(NODES));
-      Running started = new Running(logs, ports, ratis, new Combiner(ratis::write));
+      Running started = new Running(logs, ports, ratis, new WriteBatcher(ratis::write));
       running = started;
       done = true;
       return () -> close(started);
@@ -62,7 +62,7 @@ final class BaselineSubject {
 
   private void write() throws BenchException {
     Running now = Objects.requireNonNull(running);
-    Baseline.Writer writer = kind == Baseline.BATCHED ? now.combiner : now.ratis::write;
+    Baseline.Writer writer = kind == Baseline.BATCHED ? now.batcher : now.ratis::write;
     if (!writer.write(new byte[bytes]))
       throw new BenchException("Ratis rejected the write");
   }
@@ -70,7 +70,7 @@ final class BaselineSubject {
   private void close(Running started) throws BenchException {
     running = null;
     try (HeldPorts _ = started.ports) {
-      started.combiner.close();
+      started.batcher.close();
       started.ratis.close();
       Trees.delete(started.logs);
     } catch (IOException e) {

@@ -23,7 +23,7 @@ final class BenchCommand extends ReportingVerb {
   static final String DISK = "disk";
 
   /** Concurrent requests per connection, slightly below a node's limit. */
-  private static final int MAX_TO_SHARE = 1000;
+  private static final int MAX_REQUESTS_PER_CONNECTION = 1000;
   private static final int DISK_SECONDS = 3;
   private static final int MAX_PER_SECOND = 1_000_000;
   /** Concurrency of the initial JIT warm-up of client and servers. */
@@ -137,10 +137,10 @@ final class BenchCommand extends ReportingVerb {
   @Override
   public int call() throws BenchException, CommandException, InterruptedException {
     check();
-    Cluster already = shared;
+    Cluster existing = shared;
     Report measured;
-    if (already != null) {
-      measured = measure(already);
+    if (existing != null) {
+      measured = measure(existing);
     } else {
       try (Cluster cluster = cluster()) {
         measured = measure(cluster);
@@ -153,7 +153,7 @@ final class BenchCommand extends ReportingVerb {
       return Bench.FAILED;
     if (baseline.isReached(measured))
       return Bench.OK;
-    say("throughput is below the --at-least threshold");
+    printProgress("throughput is below the --at-least threshold");
     return Bench.MISSED;
   }
 
@@ -162,17 +162,17 @@ final class BenchCommand extends ReportingVerb {
    *
    * @param common state shared with earlier benchmarks
    */
-  void on(Cluster cluster, Session common) {
+  void useCluster(Cluster cluster, Session common) {
     shared = cluster;
     session = common;
   }
 
   private void check() throws CommandException {
-    positive("--concurrency", concurrency.stream().mapToInt(Integer::intValue).min().orElse(0));
-    positive("--seconds", seconds);
-    positive("--rounds", rounds);
-    positive("--value-bytes", valueBytes());
-    positive("--secrets", secrets);
+    requirePositive("--concurrency", concurrency.stream().mapToInt(Integer::intValue).min().orElse(0));
+    requirePositive("--seconds", seconds);
+    requirePositive("--rounds", rounds);
+    requirePositive("--value-bytes", valueBytes());
+    requirePositive("--secrets", secrets);
     if (own && running)
       throw CommandException.usage("--own cannot be used with --running.");
     if (policies < 0)
@@ -198,27 +198,27 @@ final class BenchCommand extends ReportingVerb {
   }
 
   private boolean hasBaseline() {
-    return scenario == Scenario.WRITE && baseline.isWanted();
+    return scenario == Scenario.WRITE && baseline.isEnabled();
   }
 
-  private static void positive(String option, int number) throws CommandException {
+  private static void requirePositive(String option, int number) throws CommandException {
     if (number <= 0)
       throw CommandException.usage(option + " must be positive.");
   }
 
   private Cluster cluster() throws BenchException, InterruptedException {
     if (!own) {
-      Optional<Cluster> there = RunningCluster.find(System.getenv(), Path.of(""), addresses);
-      if (there.isPresent())
-        return there.get();
+      Optional<Cluster> found = RunningCluster.find(System.getenv(), Path.of(""), addresses);
+      if (found.isPresent())
+        return found.get();
       if (running)
         throw new BenchException(
             "no running cluster found; set SPIFFE_ENDPOINT_SOCKET, or run 'spike dev' in this directory or a parent");
       if (!addresses.isEmpty())
         throw new BenchException("--addr requires SPIFFE_ENDPOINT_SOCKET; set it to the Workload API socket");
     }
-    say("starting a cluster");
-    return OwnCluster.start(Bench.launcher(), Bench.workDirectory());
+    printProgress("starting a cluster");
+    return TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
   }
 
   private int valueBytes() {
@@ -229,24 +229,24 @@ final class BenchCommand extends ReportingVerb {
     List<Series> references = new ArrayList<>();
     if (session.isFirst(DISK)) {
       int diskSeconds = Math.min(DISK_SECONDS, seconds);
-      say("measuring the disk for " + diskSeconds + " s");
+      printProgress("measuring the disk for " + diskSeconds + " s");
       references.add(disk(cluster.directory(), diskSeconds));
     }
     Workload.Plan plan = new Workload.Plan(scenario, target, also, connections(), connectionEach, ourClient,
         valueBytes(), secrets, policies);
     List<Series> ours = new ArrayList<>();
-    try (Workload workload = Workload.prepare(plan, cluster, session, this::say);
-        EtcdContender etcdCluster = etcd
-            ? EtcdContender.create(cluster.directory(), plan.valueBytes(), connections())
+    try (Workload workload = Workload.prepare(plan, cluster, session, this::printProgress);
+        EtcdKvCluster etcdCluster = etcd
+            ? EtcdKvCluster.create(cluster.directory(), plan.valueBytes(), connections())
             : null;
-        BareSubject nothing = bare
+        BareSubject bareServer = bare
             ? BareSubject.start(cluster.directory(), plan.valueBytes(), connections())
             : null) {
       List<Subject> subjects = new ArrayList<>(workload.subjects());
       if (etcdCluster != null)
-        subjects.add(etcdCluster.prepare(scenario, secrets, this::say));
-      if (nothing != null)
-        subjects.add(nothing.subject(scenario));
+        subjects.add(etcdCluster.prepare(scenario, secrets, this::printProgress));
+      if (bareServer != null)
+        subjects.add(bareServer.subject(scenario));
       for (Series series : measure(subjects, ratis(cluster))) {
         (series.key().equals(scenario.command()) ? ours : references).add(series);
       }
@@ -266,9 +266,9 @@ final class BenchCommand extends ReportingVerb {
     Map<String, Round> first = new HashMap<>();
     boolean recompiled = false;
     for (Subject subject : all) {
-      int stretches = session.stretches(subject);
-      recompiled |= stretches > 1;
-      warmUp(subject, stretches, first);
+      int periods = session.warmUpPeriods(subject);
+      recompiled |= periods > 1;
+      warmUp(subject, periods, first);
     }
     if (recompiled) {
       // Later subjects caused the shared load generator to be recompiled.
@@ -278,8 +278,8 @@ final class BenchCommand extends ReportingVerb {
     }
     List<Series> measured = new ArrayList<>();
     for (int callers : concurrency) {
-      for (Series series : Turns.run(callers == BaselineOptions.WRITERS ? all : subjects, callers,
-          Duration.ofMillis(warmUp * 200L), Duration.ofSeconds(seconds), rounds, rate, this::say)) {
+      for (Series series : RunLoop.run(callers == BaselineOptions.WRITERS ? all : subjects, callers,
+          Duration.ofMillis(warmUp * 200L), Duration.ofSeconds(seconds), rounds, rate, this::printProgress)) {
         Round before = first.remove(series.key());
         measured.add(before == null ? series : series.withErrorsOf(before));
       }
@@ -289,9 +289,9 @@ final class BenchCommand extends ReportingVerb {
         .toList();
   }
 
-  private void warmUp(Subject subject, int stretches, Map<String, Round> rounds)
+  private void warmUp(Subject subject, int periods, Map<String, Round> rounds)
       throws BenchException, InterruptedException {
-    Round round = WarmUp.run(subject, FIRST_WARM_UP_CALLERS, Duration.ofSeconds(warmUp), stretches, this::say);
+    Round round = WarmUp.run(subject, FIRST_WARM_UP_CALLERS, Duration.ofSeconds(warmUp), periods, this::printProgress);
     rounds.merge(subject.key(), round, (before, after) -> after.withErrorsOf(before));
   }
 
@@ -309,7 +309,7 @@ final class BenchCommand extends ReportingVerb {
 
   /** Shared connections per node needed for {@code callers}. */
   static int connections(int callers) {
-    return 1 + callers / MAX_TO_SHARE;
+    return 1 + callers / MAX_REQUESTS_PER_CONNECTION;
   }
 
   /** Measures the disk that holds {@code directory}. */

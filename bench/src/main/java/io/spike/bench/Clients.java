@@ -22,19 +22,19 @@ final class Clients implements AutoCloseable {
    * Opens clients for the current nodes. The leader's client follows leader changes.
    *
    * @param settings for the new clients
-   * @param asker settings of an identity that may list the cluster's nodes
+   * @param discovery settings of an identity that may list the cluster's nodes
    */
-  static Clients open(ClientSettings settings, ClientSettings asker, Target target) throws BenchException {
+  static Clients open(ClientSettings settings, ClientSettings discovery, Target target) throws BenchException {
     if (target == Target.LEADER)
       return new Clients(List.of(SpikeClient.open(settings)));
-    List<URI> nodes = nodes(asker, target);
+    List<URI> nodes = nodes(discovery, target);
     return new Clients(nodes.stream().map(node -> SpikeClient.open(settings.withOnly(List.of(node)))).toList());
   }
 
   /** The current addresses of {@code target}, at least one. */
-  static List<URI> nodes(ClientSettings asker, Target target) throws BenchException {
+  static List<URI> nodes(ClientSettings discovery, Target target) throws BenchException {
     ClusterAnswer cluster;
-    try (SpikeClient client = SpikeClient.open(asker)) {
+    try (SpikeClient client = SpikeClient.open(discovery)) {
       cluster = client.cluster();
     }
     String leader = cluster.leader();

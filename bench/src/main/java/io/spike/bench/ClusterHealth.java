@@ -13,15 +13,15 @@ import java.util.function.BooleanSupplier;
 final class ClusterHealth {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Duration LOOK = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   /** Allowed lag in Raft entries; under load, followers always lag a little. */
-  private static final long NEAR = 50;
+  private static final long MAX_LAG = 50;
 
   private ClusterHealth() {}
 
   /** Waits until every node is an unsealed leader or follower with little lag; throws on timeout. */
   static void await(SpikeClient client) throws BenchException, InterruptedException {
-    await("all nodes are healthy", () -> isWhole(client));
+    await("all nodes are healthy", () -> isHealthy(client));
   }
 
   /** Waits until {@code condition} holds; throws on timeout. */
@@ -30,22 +30,22 @@ final class ClusterHealth {
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > end)
         throw new BenchException("timed out after " + TIMEOUT.toSeconds() + " s waiting until " + what);
-      Thread.sleep(LOOK);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 
-  private static boolean isWhole(SpikeClient client) {
+  private static boolean isHealthy(SpikeClient client) {
     try {
-      ClusterAnswer answer = client.cluster();
-      return answer.leader() != null && answer.nodes().stream().allMatch(ClusterHealth::serves);
+      ClusterAnswer response = client.cluster();
+      return response.leader() != null && response.nodes().stream().allMatch(ClusterHealth::isServing);
     } catch (SpikeException _) {
       // A lasting failure is reported by the timeout.
       return false;
     }
   }
 
-  private static boolean serves(ClusterNode node) {
+  private static boolean isServing(ClusterNode node) {
     boolean member = node.role() == NodeRole.LEADER || node.role() == NodeRole.FOLLOWER;
-    return member && node.seal() == SealState.UNSEALED && node.lag() >= 0 && node.lag() <= NEAR;
+    return member && node.seal() == SealState.UNSEALED && node.lag() >= 0 && node.lag() <= MAX_LAG;
   }
 }

@@ -76,6 +76,6 @@ final class ColdStart {
     Figure get = Figure.of(report.series().getFirst(), round -> round.millis(50));
     Figure empty = Figure.of(report.references().getFirst(), round -> round.millis(50));
     return "spike secret get, cold: " + get.withRange() + " ms; empty main: " + empty.withRange() + " ms; ratio: "
-        + get.over(empty).withRange();
+        + get.dividedBy(empty).withRange();
   }
 }

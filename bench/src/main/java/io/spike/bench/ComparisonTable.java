@@ -5,19 +5,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/** Formats the results of {@code spike bench vault}: one row per workload, one column per contender. */
+/** Formats the results of {@code spike bench vault}: one row per workload, one column per cluster. */
 final class ComparisonTable {
 
   private static final String CELL = "%22s";
 
   private final Report report;
-  private final List<String> contenders;
+  private final List<String> clusters;
   private final int concurrency;
 
-  ComparisonTable(Report report, List<String> contenders, int concurrency) {
+  ComparisonTable(Report report, List<String> clusters, int concurrency) {
     this.concurrency = concurrency;
     this.report = report;
-    this.contenders = List.copyOf(contenders);
+    this.clusters = List.copyOf(clusters);
   }
 
   String text() {
@@ -38,16 +38,16 @@ final class ComparisonTable {
   }
 
   private String section(String title, String number, ToDoubleFunction<Round> measure, boolean withRatio) {
-    boolean compared = withRatio && contenders.contains(VaultContender.NAME);
+    boolean compared = withRatio && clusters.contains(VaultKvCluster.NAME);
     StringBuilder text = new StringBuilder(String.format("%-27s", title));
-    contenders.forEach(name -> text.append(CELL.formatted(name)));
+    clusters.forEach(name -> text.append(CELL.formatted(name)));
     text.append(compared ? CELL.formatted("SPIKE / Vault") : "").append(System.lineSeparator());
     for (KvWorkload workload : KvWorkload.values()) {
       text.append(" %-26s".formatted(workload.title(concurrency)));
-      contenders.forEach(name -> text.append(cell(figure(workload, name, measure), number)));
+      clusters.forEach(name -> text.append(cell(figure(workload, name, measure), number)));
       if (compared) {
-        Optional<Figure> ratio = figure(workload, SpikeContender.NAME, measure)
-            .flatMap(ours -> figure(workload, VaultContender.NAME, measure).map(ours::over));
+        Optional<Figure> ratio = figure(workload, SpikeKvCluster.NAME, measure)
+            .flatMap(ours -> figure(workload, VaultKvCluster.NAME, measure).map(ours::dividedBy));
         text.append(cell(ratio, "%.2f"));
       }
       text.append(System.lineSeparator());
@@ -55,8 +55,8 @@ final class ComparisonTable {
     return text.toString();
   }
 
-  private Optional<Figure> figure(KvWorkload workload, String contender, ToDoubleFunction<Round> measure) {
-    return report.series(workload.key(contender))
+  private Optional<Figure> figure(KvWorkload workload, String cluster, ToDoubleFunction<Round> measure) {
+    return report.series(workload.key(cluster))
         .map(series -> Figure.of(series, measure)).filter(figure -> !Double.isNaN(figure.value()));
   }
 

@@ -22,13 +22,13 @@ record DevProcesses(DevFile dev) {
   }
 
   /** Runs {@code spike dev WHAT NAME} and returns the name of the affected node. */
-  String ask(String what, String name) throws BenchException {
-    return request(what, name).getFirst().getLast();
+  String run(String command, String name) throws BenchException {
+    return request(command, name).getFirst().getLast();
   }
 
   /** Runs {@code spike dev WHAT} for all Nexus nodes at once. */
-  void askAllNodes(String what) throws BenchException, InterruptedException {
-    Tasks.together(nodes().stream().<Callable<String>>map(node -> () -> ask(what, node.name())).toList());
+  void runOnAllNodes(String command) throws BenchException, InterruptedException {
+    Tasks.runConcurrently(nodes().stream().<Callable<String>>map(node -> () -> run(command, node.name())).toList());
   }
 
   List<Node> nodes() throws BenchException {
@@ -39,7 +39,7 @@ record DevProcesses(DevFile dev) {
 
   private List<List<String>> request(String... words) throws BenchException {
     try {
-      return ControlClient.ask(dev, words);
+      return ControlClient.requestOnce(dev, words);
     } catch (IOException | DevException e) {
       throw new BenchException("'spike dev " + String.join(" ", words) + "' failed: " + e.getMessage(), e);
     }

@@ -51,20 +51,20 @@ final class DuringCommand extends BenchVerb {
         .orElseThrow(() -> new BenchException(
             "no running cluster found; set SPIFFE_ENDPOINT_SOCKET, or run 'spike dev' in this directory or a parent"));
         SpikeClient client = SpikeClient.open(cluster.settings().withDeadline(timeout));
-        Puts puts = new Puts(client, CALLERS, PAUSE)) {
+        BackgroundWriters puts = new BackgroundWriters(client, CALLERS, PAUSE)) {
       puts.start();
       puts.resume();
       puts.awaitMore();
-      puts.forget();
+      puts.resetPauses();
       long before = puts.count();
       int status = run();
       puts.awaitMore();
-      Duration longest = puts.longestPause();
+      Duration maxPause = puts.maxPause();
       puts.close();
       List<String> errors = puts.errors();
       out().printf(Locale.ROOT,
           "%d writes by %d clients acknowledged, %d failed; longest write stall: %d ms%n",
-          puts.count() - before, CALLERS, errors.size(), longest.toMillis());
+          puts.count() - before, CALLERS, errors.size(), maxPause.toMillis());
       errors.stream().collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()))
           .forEach((text, count) -> out().printf(Locale.ROOT, "error, %d times: %s%n", count, text));
       out().flush();

@@ -46,8 +46,8 @@ final class FailoverCommand extends ReportingVerb {
       throw CommandException.usage("--times must be positive.");
     Report measured;
     try (Cluster cluster = cluster()) {
-      measured = new Report(title(), cluster.description(), Puts.VALUE_BYTES, 0,
-          List.of(Series.of(key(), title(), new LeaderLoss(times, planned, this::say).measure(cluster))), List.of());
+      measured = new Report(title(), cluster.description(), BackgroundWriters.VALUE_BYTES, 0,
+          List.of(Series.of(key(), title(), new LeaderLoss(times, planned, this::printProgress).measure(cluster))), List.of());
     }
     Round round = measured.series().getFirst().median();
     PrintWriter out = out();
@@ -66,8 +66,8 @@ final class FailoverCommand extends ReportingVerb {
       return RunningCluster.find(Map.of(), Path.of(""), List.of())
           .orElseThrow(() -> new BenchException(
               "no development cluster is running in this directory or a parent; start one with 'spike dev'"));
-    say("starting a cluster");
-    return OwnCluster.start(Bench.launcher(), Bench.workDirectory());
+    printProgress("starting a cluster");
+    return TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
   }
 
   private String key() {

@@ -24,7 +24,7 @@ record Figure(double value, List<Double> rounds) {
   }
 
   /** The ratio to {@code other}, of the medians and of each pair of rounds. */
-  Figure over(Figure other) {
+  Figure dividedBy(Figure other) {
     return new Figure(value / other.value, IntStream.range(0, Math.min(rounds.size(), other.rounds.size()))
         .mapToObj(i -> rounds.get(i) / other.rounds.get(i)).toList());
   }

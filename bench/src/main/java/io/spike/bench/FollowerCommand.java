@@ -49,9 +49,9 @@ final class FollowerCommand extends ReportingVerb {
 
   @Override
   public int call() throws BenchException, InterruptedException {
-    say("starting a cluster");
+    printProgress("starting a cluster");
     Report report;
-    try (Cluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory());
+    try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         SharedConnections leader = connect(cluster, Target.LEADER);
         SharedConnections follower = connect(cluster, Target.FOLLOWERS)) {
       report = measure(cluster, Access.over(leader), Access.over(follower));
@@ -66,16 +66,16 @@ final class FollowerCommand extends ReportingVerb {
 
   private Report measure(Cluster cluster, Access leader, Access follower) throws BenchException, InterruptedException {
     Secrets secrets = new Secrets(VALUE_BYTES);
-    Workload.preload(count, secrets::count, () -> secrets.write(leader), this::say);
-    secrets.settle(count);
+    Workload.preload(count, secrets::count, () -> secrets.write(leader), this::printProgress);
+    secrets.freezeReadSet(count);
     WarmUp.run(WARM_UP_CLIENTS, Duration.ofSeconds(warmUp), MAX_WARM_UP_PERIODS, () -> {
       secrets.read(leader);
       secrets.read(follower);
-    }, cluster::processes, this::say);
-    List<Series> both = Turns.run(
+    }, cluster::processes, this::printProgress);
+    List<Series> both = RunLoop.run(
         List.of(new Subject("leader", "leader", () -> secrets.read(leader), cluster::processes, cluster.directory()),
             new Subject("follower", "follower", () -> secrets.read(follower), cluster::processes, cluster.directory())),
-        1, Duration.ZERO, Duration.ofSeconds(seconds), rounds, 0, this::say);
+        1, Duration.ZERO, Duration.ofSeconds(seconds), rounds, 0, this::printProgress);
     return new Report("sequential reads on a follower", cluster.description(), VALUE_BYTES, 0, List.of(both.getLast()),
         List.of(both.getFirst()));
   }
@@ -89,7 +89,7 @@ final class FollowerCommand extends ReportingVerb {
           Figure.of(series, P50).withRange(), Figure.of(series, P99).withRange());
     }
     out().printf("ratio of follower to leader: p50 %s%n",
-        Figure.of(follower, P50).over(Figure.of(leader, P50)).withRange());
+        Figure.of(follower, P50).dividedBy(Figure.of(leader, P50)).withRange());
     printErrors(report);
   }
 }

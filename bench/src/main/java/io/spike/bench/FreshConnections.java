@@ -53,11 +53,11 @@ final class FreshConnections implements Poster {
         OutputStream out = socket.getOutputStream();
         out.write(request);
         out.flush();
-        byte[] answer = socket.getInputStream().readAllBytes();
-        String text = new String(answer, StandardCharsets.ISO_8859_1);
+        byte[] response = socket.getInputStream().readAllBytes();
+        String text = new String(response, StandardCharsets.ISO_8859_1);
         if (!text.startsWith("HTTP/1.1 200 "))
           throw new IOException("unexpected response '" + text.lines().findFirst().orElse("") + "'");
-        return answer;
+        return response;
       }
     }
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
 /** A Vault KV v2 client that spreads requests evenly over loopback ports, like a load balancer. Thread-safe. */
-final class KvClient implements Contender.Client {
+final class KvClient implements KvCluster.Client {
 
   private final SSLContext tls;
   private final List<Integer> ports;

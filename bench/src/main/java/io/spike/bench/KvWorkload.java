@@ -28,17 +28,17 @@ enum KvWorkload {
     };
   }
 
-  /** Identifies this workload's series for one contender. */
-  String key(String contender) {
-    return (contender + "-" + name()).toLowerCase(Locale.ROOT).replace('_', '-');
+  /** Identifies this workload's series for one cluster. */
+  String key(String cluster) {
+    return (cluster + "-" + name()).toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Requests for uniformly random keys below {@code keys}. */
-  Load.Operation on(Contender contender, int keys) {
+  Load.Operation on(KvCluster cluster, int keys) {
     return switch (this) {
-      case PUT, SINGLE_PUT -> () -> contender.client().put(ThreadLocalRandom.current().nextInt(keys));
-      case GET -> () -> contender.client().get(ThreadLocalRandom.current().nextInt(keys));
-      case CONNECT -> () -> contender.client().getOverNewConnection(ThreadLocalRandom.current().nextInt(keys));
+      case PUT, SINGLE_PUT -> () -> cluster.client().put(ThreadLocalRandom.current().nextInt(keys));
+      case GET -> () -> cluster.client().get(ThreadLocalRandom.current().nextInt(keys));
+      case CONNECT -> () -> cluster.client().getOverNewConnection(ThreadLocalRandom.current().nextInt(keys));
     };
   }
 }

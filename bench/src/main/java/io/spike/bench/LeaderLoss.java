@@ -20,7 +20,7 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
   static final int CALLERS = 8;
   private static final Duration PAUSE = Duration.ofMillis(10);
   /** Consecutive failed measurements before the cluster counts as broken. */
-  private static final int MISSED_IN_A_ROW = 3;
+  private static final int MAX_CONSECUTIVE_FAILURES = 3;
   private static final int SIGNIFICANT_DIGITS = 3;
 
   /** The pauses as latencies. */
@@ -30,24 +30,24 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
     long begin = System.nanoTime();
     Map<String, Long> errors = new TreeMap<>();
     try (SpikeClient client = SpikeClient.open(cluster.settings())) {
-      Puts puts = new Puts(client, CALLERS, PAUSE);
+      BackgroundWriters puts = new BackgroundWriters(client, CALLERS, PAUSE);
       try (puts) {
         puts.start();
-        int missed = 0;
-        for (int i = 1; i <= times && missed < MISSED_IN_A_ROW; i++) {
+        int failures = 0;
+        for (int i = 1; i <= times && failures < MAX_CONSECUTIVE_FAILURES; i++) {
           try {
             ClusterHealth.await(client);
             String which = i + " of " + times + ": ";
-            end(dev, puts, pause -> {
+            stopLeader(dev, puts, pause -> {
               pauses.recordValue(pause.toNanos());
               progress.accept(which + pause.toMillis() + " ms");
             });
-            missed = 0;
+            failures = 0;
           } catch (BenchException e) {
             // The other samples are still useful.
             errors.merge(String.valueOf(e.getMessage()), 1L, Long::sum);
             progress.accept(i + " of " + times + ": " + e.getMessage());
-            missed++;
+            failures++;
             startStopped(dev);
           }
         }
@@ -61,17 +61,17 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
    * Stops the leader, reports the stall once writes resume, and always restarts the node. The load pauses during the
    * restart, which would otherwise take much longer.
    */
-  private void end(DevProcesses dev, Puts puts, Consumer<Duration> pause) throws BenchException, InterruptedException {
+  private void stopLeader(DevProcesses dev, BackgroundWriters puts, Consumer<Duration> pause) throws BenchException, InterruptedException {
     puts.resume();
     puts.awaitMore();
-    puts.forget();
-    String ended = dev.ask(planned ? "stop" : "kill", "leader");
+    puts.resetPauses();
+    String stopped = dev.run(planned ? "stop" : "kill", "leader");
     try {
       puts.awaitMore();
-      pause.accept(puts.longestPause());
+      pause.accept(puts.maxPause());
     } finally {
-      puts.rest();
-      dev.ask("start", ended);
+      puts.suspend();
+      dev.run("start", stopped);
     }
   }
 
@@ -80,7 +80,7 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
     try {
       for (DevProcesses.Node node : dev.nodes()) {
         if (node.isStopped())
-          dev.ask("start", node.name());
+          dev.run("start", node.name());
       }
     } catch (BenchException e) {
       progress.accept(String.valueOf(e.getMessage()));

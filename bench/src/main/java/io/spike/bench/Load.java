@@ -26,9 +26,9 @@ final class Load {
   /** Enough for percentiles to within 0.1 %. */
   private static final int SIGNIFICANT_DIGITS = 3;
   /** A client gives up after this many consecutive failures, which can be much faster than real operations. */
-  private static final int FAILURES_IN_A_ROW = 10;
+  private static final int MAX_CONSECUTIVE_FAILURES = 10;
   private static final double NANOS_PER_SECOND = 1e9;
-  private static final Duration WITHOUT_END = Duration.ofDays(365);
+  private static final Duration UNLIMITED = Duration.ofDays(365);
 
   private Load() {}
 
@@ -69,7 +69,7 @@ final class Load {
 
   /** Like {@link #closed} without warm-up, until {@code ended}, which is checked before each operation. */
   static Round until(BooleanSupplier ended, int inFlight, Operation operation) throws InterruptedException {
-    return run(inFlight, System.nanoTime(), WITHOUT_END, operation,
+    return run(inFlight, System.nanoTime(), UNLIMITED, operation,
         () -> ended.getAsBoolean() ? Long.MAX_VALUE : System.nanoTime());
   }
 
@@ -77,37 +77,37 @@ final class Load {
       throws InterruptedException {
     // Shared: hundreds of per-client histograms would cause GC pauses that distort the timings.
     Histogram latencies = new ConcurrentHistogram(SIGNIFICANT_DIGITS);
-    List<Future<Lane>> lanes = new ArrayList<>();
+    List<Future<Worker>> workers = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < callers; i++) {
-        lanes.add(threads.submit(() -> new Lane(operation, due, latencies).run(from, from + measured.toNanos())));
+        workers.add(threads.submit(() -> new Worker(operation, due, latencies).run(from, from + measured.toNanos())));
       }
     }
-    return merge(callers, from, latencies, lanes);
+    return merge(callers, from, latencies, workers);
   }
 
-  private static Round merge(int inFlight, long from, Histogram latencies, List<Future<Lane>> lanes)
+  private static Round merge(int inFlight, long from, Histogram latencies, List<Future<Worker>> workers)
       throws InterruptedException {
     Map<String, Long> errors = new TreeMap<>();
     long last = from + 1;
-    for (Future<Lane> future : lanes) {
-      Lane lane = finished(future);
-      lane.errors.forEach((text, count) -> errors.merge(text, count, Long::sum));
-      last = Math.max(last, lane.lastEnd);
+    for (Future<Worker> future : workers) {
+      Worker worker = await(future);
+      worker.errors.forEach((text, count) -> errors.merge(text, count, Long::sum));
+      last = Math.max(last, worker.lastEnd);
     }
     return new Round(inFlight, Duration.ofNanos(last - from), latencies, errors);
   }
 
-  private static Lane finished(Future<Lane> lane) throws InterruptedException {
+  private static Worker await(Future<Worker> worker) throws InterruptedException {
     try {
-      return lane.get();
+      return worker.get();
     } catch (ExecutionException e) {
       throw new IllegalStateException("a benchmark client failed", e.getCause());
     }
   }
 
   /** One client; read its fields after it finishes. */
-  private static final class Lane {
+  private static final class Worker {
 
     private final Operation operation;
     /** The next operation's scheduled start, in {@link System#nanoTime} time. */
@@ -116,16 +116,16 @@ final class Load {
     private final Map<String, Long> errors = new TreeMap<>();
     private long lastEnd = Long.MIN_VALUE;
 
-    Lane(Operation operation, LongSupplier due, Histogram latencies) {
+    Worker(Operation operation, LongSupplier due, Histogram latencies) {
       this.operation = operation;
       this.due = due;
       this.latencies = latencies;
     }
 
-    Lane run(long from, long to) {
+    Worker run(long from, long to) {
       lastEnd = from;
       int failures = 0;
-      for (long start; (start = due.getAsLong()) < to && failures < FAILURES_IN_A_ROW;) {
+      for (long start; (start = due.getAsLong()) < to && failures < MAX_CONSECUTIVE_FAILURES;) {
         for (long early; (early = start - System.nanoTime()) > 0;) {
           LockSupport.parkNanos(early);
         }

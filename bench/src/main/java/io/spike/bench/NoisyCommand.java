@@ -77,9 +77,9 @@ final class NoisyCommand extends ReportingVerb {
 
   @Override
   public int call() throws BenchException, InterruptedException {
-    say("starting a cluster");
+    printProgress("starting a cluster");
     Report measured;
-    try (Cluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory());
+    try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         SharedConnections quiet = connections(cluster, CALLERS);
         SharedConnections noisy = connections(cluster, inFlight)) {
       measured = measure(cluster, tenant(cluster, "quiet", quiet), tenant(cluster, "noisy", noisy));
@@ -101,8 +101,8 @@ final class NoisyCommand extends ReportingVerb {
     }
     Secrets secrets = new Secrets("tenants/" + name + "/", VALUE_BYTES);
     Access access = Access.over(poster);
-    Workload.preload(SECRETS, secrets::count, () -> secrets.write(access), this::say);
-    secrets.settle(SECRETS);
+    Workload.preload(SECRETS, secrets::count, () -> secrets.write(access), this::printProgress);
+    secrets.freezeReadSet(SECRETS);
     return () -> {
       if (ThreadLocalRandom.current().nextBoolean()) {
         secrets.read(access);
@@ -114,13 +114,13 @@ final class NoisyCommand extends ReportingVerb {
 
   private Report measure(Cluster cluster, Load.Operation quiet, Load.Operation noisy)
       throws BenchException, InterruptedException {
-    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_PERIODS, noisy, cluster::processes, this::say);
+    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_PERIODS, noisy, cluster::processes, this::printProgress);
     List<Round> noise = new ArrayList<>();
     Subject alone = new Subject(ALONE, "a quiet tenant alone", quiet, cluster::processes, cluster.directory());
     Subject beside = new Subject(BESIDE, "a quiet tenant beside a noisy one", quiet, cluster::processes,
         cluster.directory(), () -> begin(noisy, noise), "");
-    List<Series> both = Turns.run(List.of(alone, beside), CALLERS, SETTLING, Duration.ofSeconds(seconds), rounds, rate,
-        this::say);
+    List<Series> both = RunLoop.run(List.of(alone, beside), CALLERS, SETTLING, Duration.ofSeconds(seconds), rounds, rate,
+        this::printProgress);
     return new Report("reads and writes of a quiet tenant", cluster.description(), VALUE_BYTES, rate,
         List.of(both.getLast()),
         List.of(both.getFirst(), new Series(NOISE, "the noisy tenant", noise)));
@@ -152,8 +152,8 @@ final class NoisyCommand extends ReportingVerb {
     out().printf(Locale.ROOT, "with a noisy tenant, %d in flight, %.0f/s: p50 %s ms, p99 %s ms%n", inFlight,
         noise.median().rate(), Figure.of(beside, P50).withRange(), Figure.of(beside, P99).withRange());
     out().printf(Locale.ROOT, "ratio of noisy to alone: p50 %s, p99 %s%n",
-        Figure.of(beside, P50).over(Figure.of(alone, P50)).withRange(),
-        Figure.of(beside, P99).over(Figure.of(alone, P99)).withRange());
+        Figure.of(beside, P50).dividedBy(Figure.of(alone, P50)).withRange(),
+        Figure.of(beside, P99).dividedBy(Figure.of(alone, P99)).withRange());
     printErrors(measured);
   }
 }

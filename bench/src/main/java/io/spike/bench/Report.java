@@ -13,11 +13,11 @@ import java.util.TreeMap;
  * @param operation a description of the workload
  * @param cluster a description of the cluster
  * @param valueBytes size of a value
- * @param asked target operations per second, see {@link Load#atRate}; 0 for a closed loop
+ * @param requestedRate target operations per second, see {@link Load#atRate}; 0 for a closed loop
  * @param series one per concurrency level; empty if only baselines were measured
  * @param references baselines on the same machine, in the order measured
  */
-record Report(String operation, String cluster, int valueBytes, double asked, List<Series> series,
+record Report(String operation, String cluster, int valueBytes, double requestedRate, List<Series> series,
     List<Series> references) {
 
   private static final String ROW = "%9s %8s %15s %9s %9s %9s %9s %9s %7s %11s %10s %8s %8s%n";

@@ -33,7 +33,7 @@ final class ReportJson {
       out.writeStringProperty("operation", report.operation());
       out.writeStringProperty("cluster", report.cluster());
       out.writeNumberProperty("valueBytes", report.valueBytes());
-      out.writeNumberProperty("asked", report.asked());
+      out.writeNumberProperty("asked", report.requestedRate());
       out.writeArrayPropertyStart("measured");
       write(out, "", report);
       out.writeEndArray();

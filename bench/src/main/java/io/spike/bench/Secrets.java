@@ -27,7 +27,7 @@ final class Secrets {
   private final long seed;
   private final AtomicLong written = new AtomicLong();
   /** Numbers whose write has an unknown outcome. */
-  private final Set<Long> doubtful = ConcurrentHashMap.newKeySet();
+  private final Set<Long> unacknowledged = ConcurrentHashMap.newKeySet();
   private volatile long readable;
 
   Secrets(int valueBytes) {
@@ -49,19 +49,19 @@ final class Secrets {
     try (SecretValues values = SecretValues.owning(Map.of(Access.NAME, content(number)))) {
       access.put(prefix + number, values);
     } catch (IOException | BenchException | RuntimeException e) {
-      doubtful.add(number);
+      unacknowledged.add(number);
       throw e;
     }
   }
 
   /** Makes up to the first {@code max} written secrets the read set. No write may be in progress. */
-  void settle(int max) {
-    readable = Math.min(written.get(), (long) max + doubtful.size());
+  void freezeReadSet(int max) {
+    readable = Math.min(written.get(), (long) max + unacknowledged.size());
   }
 
-  /** Reads a random secret written before {@link #settle}; throws if its content is wrong. */
+  /** Reads a random secret written before {@link #freezeReadSet}; throws if its content is wrong. */
   void read(Access access) throws IOException, BenchException {
-    long number = anyone();
+    long number = randomReadable();
     // The value needs no JSON escaping, so skip the cost of decoding.
     if (!new String(access.get(prefix + number), StandardCharsets.ISO_8859_1)
         .contains(new String(content(number), StandardCharsets.ISO_8859_1)))
@@ -75,17 +75,17 @@ final class Secrets {
       throw new IllegalStateException("a list of " + paths.size() + " paths is missing some that were written");
   }
 
-  private long anyone() {
+  private long randomReadable() {
     long number;
     do {
       number = ThreadLocalRandom.current().nextLong(readable) + 1;
-    } while (doubtful.contains(number));
+    } while (unacknowledged.contains(number));
     return number;
   }
 
   /** The number of confirmed writes. */
   long count() {
-    return written.get() - doubtful.size();
+    return written.get() - unacknowledged.size();
   }
 
   /** SplitMix64, whose cost is negligible compared with TLS. */

@@ -22,13 +22,13 @@ final class Session {
     return secrets.computeIfAbsent(valueBytes, Secrets::new);
   }
 
-  /** Whether this is the first call for {@code thing}. */
-  boolean isFirst(String thing) {
-    return done.add(thing);
+  /** Whether this is the first call for {@code key}. */
+  boolean isFirst(String key) {
+    return done.add(key);
   }
 
   /** The maximum warm-up periods for a subject; one if its code is already warm. */
-  int stretches(Subject subject) {
+  int warmUpPeriods(Subject subject) {
     return subject.code().isEmpty() || isFirst(subject.code()) ? maxPeriods : 1;
   }
 }

@@ -52,11 +52,11 @@ final class SharedConnections implements Poster, AutoCloseable {
   @Override
   public byte[] post(String target, byte[] body) throws IOException, BenchException {
     Slot slot = slots.get((int) (Thread.currentThread().threadId() % slots.size()));
-    byte[] answer;
+    byte[] response;
     do {
-      answer = slot.open().post(target, body);
-    } while (answer == null);
-    return answer;
+      response = slot.open().post(target, body);
+    } while (response == null);
+    return response;
   }
 
   /** Closes each connection once its responses have arrived. */
@@ -75,14 +75,14 @@ final class SharedConnections implements Poster, AutoCloseable {
     }
 
     SharedConnection open() throws IOException, BenchException {
-      SharedConnection there = connection;
-      return there == null || there.isEnding() ? reopen() : there;
+      SharedConnection current = connection;
+      return current == null || current.isEnding() ? reopen() : current;
     }
 
     private synchronized SharedConnection reopen() throws IOException, BenchException {
-      SharedConnection there = connection;
-      if (there != null && !there.isEnding())
-        return there;
+      SharedConnection current = connection;
+      if (current != null && !current.isEnding())
+        return current;
       SharedConnection next;
       try {
         next = connect();
@@ -100,10 +100,10 @@ final class SharedConnections implements Poster, AutoCloseable {
     }
 
     void close() {
-      SharedConnection there = connection;
+      SharedConnection current = connection;
       connection = null;
-      if (there != null)
-        there.close();
+      if (current != null)
+        current.close();
     }
   }
 }

@@ -21,8 +21,8 @@ record Step(String name, String title, Duration expected, boolean isShared, Work
   }
 
   /** The shared cluster and its session. */
-  record Shared(OwnCluster cluster, Session session) {}
+  record Shared(TemporaryCluster cluster, Session session) {}
 
   /** The result of a step: its report, null if nothing was measured, and whether nothing failed. */
-  record Outcome(@Nullable Report report, boolean isWell) {}
+  record Outcome(@Nullable Report report, boolean succeeded) {}
 }

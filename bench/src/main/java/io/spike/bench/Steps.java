@@ -33,9 +33,9 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills, PrintWrit
 
   /** In execution order. Secrets accumulate, so steps that need few come first. */
   List<Step> all() {
-    String much = Integer.toString(many);
+    String secretCount = Integer.toString(many);
     return List.of(
-        alone("vault", 90 + 2 * rounds * (55 + 4 * seconds), "vault", "--seconds", Integer.toString(seconds),
+        standalone("vault", 90 + 2 * rounds * (55 + 4 * seconds), "vault", "--seconds", Integer.toString(seconds),
             "--rounds",
             Integer.toString(rounds)),
         new Step("rest", "idle for " + REST.toSeconds() + " s", REST.plusSeconds(20), true,
@@ -58,44 +58,44 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills, PrintWrit
         once("read-4k", 10, 1, "read", "--value-bytes", "4096", "--concurrency", "64"),
         // Measure again right before read-many, because machine speed drifts. Secrets of earlier steps remain.
         repeated("read-few", 5, 1, "read", "--concurrency", "64"),
-        repeated("read-many", 35 + many / 4000, 1, "read", "--concurrency", "64", "--secrets", much),
-        alone("failover", 20 + 8 * kills, "failover", "--times", Integer.toString(kills)),
-        alone("transfer", 20 + 8 * TRANSFERS, "failover", "--planned", "--times", Integer.toString(TRANSFERS)),
-        alone("tenants", 360, "tenants"),
-        alone("noisy", 180 + 2 * rounds * (seconds + 1), "noisy", "--seconds", Integer.toString(seconds), "--rounds",
+        repeated("read-many", 35 + many / 4000, 1, "read", "--concurrency", "64", "--secrets", secretCount),
+        standalone("failover", 20 + 8 * kills, "failover", "--times", Integer.toString(kills)),
+        standalone("transfer", 20 + 8 * TRANSFERS, "failover", "--planned", "--times", Integer.toString(TRANSFERS)),
+        standalone("tenants", 360, "tenants"),
+        standalone("noisy", 180 + 2 * rounds * (seconds + 1), "noisy", "--seconds", Integer.toString(seconds), "--rounds",
             Integer.toString(rounds), "--warm-up", Integer.toString(warmUp)),
-        alone("replay", 10 + many / 7000, "replay", "--secrets", much));
+        standalone("replay", 10 + many / 7000, "replay", "--secrets", secretCount));
   }
 
-  private static OwnCluster cluster(@Nullable Shared shared) {
+  private static TemporaryCluster cluster(@Nullable Shared shared) {
     return Objects.requireNonNull(shared).cluster();
   }
 
-  private Step repeated(String name, int preparation, int turns, String... command) {
-    return scenario(name, preparation, turns, rounds, warmUp, command);
+  private Step repeated(String name, int preparation, int subjects, String... command) {
+    return scenario(name, preparation, subjects, rounds, warmUp, command);
   }
 
-  private Step once(String name, int preparation, int turns, String... command) {
-    return scenario(name, preparation, turns, 1, Math.min(warmUp, 1), command);
+  private Step once(String name, int preparation, int subjects, String... command) {
+    return scenario(name, preparation, subjects, 1, Math.min(warmUp, 1), command);
   }
 
   /**
    * A step on the shared cluster.
    *
    * @param preparation expected seconds of setup
-   * @param turns number of subjects per round
+   * @param subjects number of subjects per round
    */
-  private Step scenario(String name, int preparation, int turns, int times, int warm, String... command) {
+  private Step scenario(String name, int preparation, int subjects, int times, int warm, String... command) {
     List<String> arguments = new ArrayList<>(List.of(command));
     arguments.addAll(List.of("--seconds", Integer.toString(seconds), "--warm-up", Integer.toString(warm), "--rounds",
         Integer.toString(times)));
     Duration round = Duration.ofMillis(seconds * 1000L + warm * 200L);
     return new Step(name, title(arguments),
-        Duration.ofSeconds(preparation).plus(round.multipliedBy((long) turns * times)), true,
+        Duration.ofSeconds(preparation).plus(round.multipliedBy((long) subjects * times)), true,
         shared -> run(arguments, shared));
   }
 
-  private Step alone(String name, int expected, String... command) {
+  private Step standalone(String name, int expected, String... command) {
     List<String> arguments = List.of(command);
     return new Step(name, title(arguments), Duration.ofSeconds(expected), false, _ -> run(arguments, null));
   }
@@ -107,8 +107,8 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills, PrintWrit
   private Outcome run(List<String> arguments, @Nullable Shared shared) {
     BenchVerb command = Bench.all().stream().filter(verb -> verb.command().name().equals(arguments.getFirst()))
         .findFirst().orElseThrow();
-    if (shared != null && command instanceof BenchCommand on)
-      on.on(shared.cluster(), shared.session());
+    if (shared != null && command instanceof BenchCommand benchmark)
+      benchmark.useCluster(shared.cluster(), shared.session());
     int status = Bench.run(List.of(command), arguments, out, new PrintWriter(System.err, true));
     return new Outcome(switch (command) {
       case ReportingVerb reporting -> reporting.report();

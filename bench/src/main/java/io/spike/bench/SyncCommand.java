@@ -85,8 +85,8 @@ final class SyncCommand extends BenchVerb {
   public int call() throws Exception {
     requireOnPath("etcd");
     requireOnPath("kube-apiserver");
-    say("starting a cluster and a Kubernetes API server");
-    try (Cluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory());
+    printProgress("starting a cluster and a Kubernetes API server");
+    try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         KubeApiServer kubernetes = new KubeApiServer(cluster.directory());
         SpikeClient spike = SpikeClient.open(cluster.settings());
         ControlClient identities = ControlClient.connect(cluster.dev().orElseThrow())) {
@@ -96,7 +96,7 @@ final class SyncCommand extends BenchVerb {
       Path kubeconfig = authorize(spike, kubernetes);
       Stream<String> events = kubernetes.watch(SECRETS);
       Thread.ofPlatform().daemon().start(() -> observe(events));
-      say("writing " + count + " secrets");
+      printProgress("writing " + count + " secrets");
       List<CompletableFuture<Long>> copies = writeAll(spike);
       long start = System.nanoTime();
       Process controller = startController(cluster, identities.request("as", ID).getFirst().getFirst(), kubeconfig);
@@ -137,7 +137,7 @@ final class SyncCommand extends BenchVerb {
     ProcessBuilder builder = new ProcessBuilder(Bench.launcher().toString(), "sync", "--addr",
         String.join(",", dev.addresses()), "--socket",
         socket, "--cluster", NAME, "--bindings", "bench=bench", "--namespace", NAME, "--health-port", "0");
-    OwnCluster.separate(builder.environment());
+    TemporaryCluster.isolateEnvironment(builder.environment());
     builder.environment().keySet().removeIf(name -> name.startsWith("KUBERNETES_"));
     builder.environment().put("KUBECONFIG", kubeconfig.toString());
     return builder.redirectErrorStream(true).redirectOutput(log(cluster).toFile()).start();

@@ -13,7 +13,7 @@ final class Tasks {
   private Tasks() {}
 
   /** Runs the tasks concurrently; throws if any fails. */
-  static void together(List<Callable<String>> work) throws BenchException, InterruptedException {
+  static void runConcurrently(List<Callable<String>> work) throws BenchException, InterruptedException {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<String> each : threads.invokeAll(work)) {
         each.get();

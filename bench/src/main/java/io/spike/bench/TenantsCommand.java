@@ -59,9 +59,9 @@ final class TenantsCommand extends ReportingVerb {
 
   @Override
   public int call() throws BenchException, InterruptedException {
-    say("starting a cluster");
+    printProgress("starting a cluster");
     Report measured;
-    try (Cluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory());
+    try (Cluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory());
         SpikeClient client = SpikeClient.open(cluster.settings())) {
       DevProcesses processes = new DevProcesses(cluster.dev().orElseThrow());
       restart(processes, client, "");
@@ -72,8 +72,8 @@ final class TenantsCommand extends ReportingVerb {
         restarts.add(Round.once(restart(processes, client, name(tenants) + SECRET)));
       }
       long each = (resident(processes) - before) / tenants;
-      say("killing the leader");
-      Round leader = new LeaderLoss(times, false, this::say).measure(cluster);
+      printProgress("killing the leader");
+      Round leader = new LeaderLoss(times, false, this::printProgress).measure(cluster);
       measured = new Report(tenants + " tenants", cluster.description(), 0, 0, List.of(
           new Series(RESTART, "all nodes restarted, until they serve", restarts)),
           List.of(
@@ -105,17 +105,17 @@ final class TenantsCommand extends ReportingVerb {
   }
 
   private void create(SpikeClient client) throws BenchException, InterruptedException {
-    say("creating " + tenants + " tenants");
+    printProgress("creating " + tenants + " tenants");
     long begin = System.nanoTime();
     AtomicInteger next = new AtomicInteger();
-    Tasks.together(Collections.nCopies(CREATORS, () -> {
+    Tasks.runConcurrently(Collections.nCopies(CREATORS, () -> {
       for (int number; (number = next.incrementAndGet()) <= tenants;) {
         create(client, number);
       }
       return "";
     }));
     double seconds = Duration.ofNanos(System.nanoTime() - begin).toMillis() / MILLIS;
-    say(String.format(Locale.ROOT, "created in %.1f s, %.0f per second", seconds, tenants / seconds));
+    printProgress(String.format(Locale.ROOT, "created in %.1f s, %.0f per second", seconds, tenants / seconds));
   }
 
   private static void create(SpikeClient client, int number) {
@@ -137,9 +137,9 @@ final class TenantsCommand extends ReportingVerb {
    */
   private Duration restart(DevProcesses processes, SpikeClient client, String secret)
       throws BenchException, InterruptedException {
-    processes.askAllNodes("stop");
+    processes.runOnAllNodes("stop");
     long begin = System.nanoTime();
-    processes.askAllNodes("start");
+    processes.runOnAllNodes("start");
     ClusterHealth.await(client);
     if (!secret.isEmpty()) {
       try (SecretValues values = client.get(secret)) {
@@ -148,7 +148,7 @@ final class TenantsCommand extends ReportingVerb {
       }
     }
     Duration took = Duration.ofNanos(System.nanoTime() - begin);
-    say("restarted in " + took.toMillis() + " ms");
+    printProgress("restarted in " + took.toMillis() + " ms");
     return took;
   }
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Draws request rates over time as SVG, one line per contender. */
+/** Draws request rates over time as SVG, one line per cluster. */
 final class ThroughputPlot {
 
   private static final int LEFT = 64;

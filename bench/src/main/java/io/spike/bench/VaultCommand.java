@@ -93,16 +93,16 @@ final class VaultCommand extends ReportingVerb {
   @Override
   public int call() throws BenchException, InterruptedException {
     if (vault == null) {
-      say("measuring only SPIKE: 'vault' is not on PATH; name it with --against");
+      printProgress("measuring only SPIKE: 'vault' is not on PATH; name it with --against");
     }
     try {
       if (vault != null) {
-        say("comparing with " + VaultContender.version(vault));
+        printProgress("comparing with " + VaultKvCluster.version(vault));
       }
-      say("creating the clusters");
-      try (SpikeContender spike = SpikeContender.create(valueBytes);
-          Contender other = vault == null ? null : new VaultContender(vault, spike.scratch("vault"), valueBytes);
-          Contender etcdCluster = etcd ? EtcdContender.create(spike.scratch("etcd"), valueBytes, 1) : null) {
+      printProgress("creating the clusters");
+      try (SpikeKvCluster spike = SpikeKvCluster.create(valueBytes);
+          KvCluster other = vault == null ? null : new VaultKvCluster(vault, spike.scratch("vault"), valueBytes);
+          KvCluster etcdCluster = etcd ? EtcdKvCluster.create(spike.scratch("etcd"), valueBytes, 1) : null) {
         if (etcdCluster != null) {
           etcdCluster.stop();
         }
@@ -113,23 +113,23 @@ final class VaultCommand extends ReportingVerb {
     }
   }
 
-  private int compare(List<Contender> contenders) throws BenchException, IOException, InterruptedException {
-    RestartComparison comparison = new RestartComparison(contenders, secrets, concurrency, Bench.workDirectory(),
-        this::say);
+  private int compare(List<KvCluster> clusters) throws BenchException, IOException, InterruptedException {
+    RestartComparison comparison = new RestartComparison(clusters, secrets, concurrency, Bench.workDirectory(),
+        this::printProgress);
     comparison.seed();
     List<Series> all = comparison.rounds(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
     // The first round begins with SPIKE.
     int ours = KvWorkload.values().length;
     Report report = new Report("Vault KV v2 requests after a restart", "(temporary)", valueBytes, 0,
         all.subList(0, ours), all.subList(ours, all.size()));
-    out().print(new ComparisonTable(report, contenders.stream().map(Contender::name).toList(), concurrency).text());
+    out().print(new ComparisonTable(report, clusters.stream().map(KvCluster::name).toList(), concurrency).text());
     printErrors(report);
     int status = finish(report);
     if (plot != null) {
       Files.writeString(plot, ThroughputPlot.draw(
           "Requests per second after a restart: " + concurrency + " clients, nine gets to one put",
           RestartComparison.INTERVAL,
-          comparison.timelines(contenders.stream().filter(some -> !(some instanceof EtcdContender)).toList(),
+          comparison.timelines(clusters.stream().filter(some -> !(some instanceof EtcdKvCluster)).toList(),
               Duration.ofSeconds(plotSeconds))));
     }
     return status;

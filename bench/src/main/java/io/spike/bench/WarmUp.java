@@ -17,13 +17,13 @@ final class WarmUp {
 
   /** The default maximum number of warm-up periods. */
   static final int MAX = 60;
-  private static final int WITHOUT_GROWTH = 4;
+  private static final int MAX_FLAT_PERIODS = 4;
   private static final double GROWTH = 1.02;
-  private static final double QUIET = 0.05;
+  private static final double MAX_COMPILER_SHARE = 0.05;
 
   private final int max;
   private double best;
-  private int flat;
+  private int flatPeriods;
   private int count;
   private double compiling;
 
@@ -35,45 +35,45 @@ final class WarmUp {
   /**
    * Runs {@code operation} until it is warm.
    *
-   * @param stretch duration of a period; zero skips the warm-up
+   * @param period duration of a period; zero skips the warm-up
    * @param max maximum number of periods, usually {@link #MAX}
    * @param servers the current server processes; this process is also monitored
-   * @param say receives each period's rate
+   * @param progress receives each period's rate
    * @return the last period, with the errors of all periods
    */
-  static Round run(int callers, Duration stretch, int max, Load.Operation operation,
-      Supplier<Stream<ProcessHandle>> servers, Consumer<String> say) throws InterruptedException {
-    if (stretch.isZero())
+  static Round run(int callers, Duration period, int max, Load.Operation operation,
+      Supplier<Stream<ProcessHandle>> servers, Consumer<String> progress) throws InterruptedException {
+    if (period.isZero())
       return Load.closed(1, Duration.ZERO, Duration.ofNanos(1), operation);
-    WarmUp progress = new WarmUp(max);
+    WarmUp state = new WarmUp(max);
     Round all = null;
-    while (!progress.isDone()) {
-      Compilers before = compilers(servers);
-      Round round = Load.closed(callers, Duration.ZERO, stretch, operation);
-      double share = share(compilers(servers).since(before), stretch);
-      say.accept(String.format(Locale.ROOT, "warming up for %d s: %.0f/s, JIT compilation uses %.0f %% of the CPU",
-          stretch.toSeconds(), round.rate(), 100 * share));
-      progress.add(round.rate(), share);
+    while (!state.isDone()) {
+      JitCpuTime before = compilers(servers);
+      Round round = Load.closed(callers, Duration.ZERO, period, operation);
+      double share = share(compilers(servers).since(before), period);
+      progress.accept(String.format(Locale.ROOT, "warming up for %d s: %.0f/s, JIT compilation uses %.0f %% of the CPU",
+          period.toSeconds(), round.rate(), 100 * share));
+      state.add(round.rate(), share);
       all = all == null ? round : round.withErrorsOf(all);
     }
     return Objects.requireNonNull(all);
   }
 
   /** Opens a subject and warms it up with its first case. */
-  static Round run(Subject subject, int callers, Duration stretch, int max, Consumer<String> say)
+  static Round run(Subject subject, int callers, Duration period, int max, Consumer<String> progress)
       throws BenchException, InterruptedException {
     try (Subject.Handle _ = subject.open()) {
-      return run(callers, stretch, max, subject.cases().getFirst().operation(), subject.servers(), say);
+      return run(callers, period, max, subject.cases().getFirst().operation(), subject.servers(), progress);
     }
   }
 
-  private static Compilers compilers(Supplier<Stream<ProcessHandle>> servers) {
-    return Compilers.of(Stream.concat(servers.get(), Stream.of(ProcessHandle.current())));
+  private static JitCpuTime compilers(Supplier<Stream<ProcessHandle>> servers) {
+    return JitCpuTime.of(Stream.concat(servers.get(), Stream.of(ProcessHandle.current())));
   }
 
   /** The share of all CPUs. */
-  private static double share(Duration taken, Duration stretch) {
-    return (double) taken.toNanos() / stretch.toNanos() / Runtime.getRuntime().availableProcessors();
+  private static double share(Duration taken, Duration period) {
+    return (double) taken.toNanos() / period.toNanos() / Runtime.getRuntime().availableProcessors();
   }
 
   /**
@@ -85,7 +85,7 @@ final class WarmUp {
   void add(double rate, double share) {
     compiling = share;
     boolean grew = rate > best * GROWTH;
-    flat = grew ? 0 : flat + 1;
+    flatPeriods = grew ? 0 : flatPeriods + 1;
     // Small gains accumulate.
     best = grew ? rate : best;
     count++;
@@ -93,6 +93,6 @@ final class WarmUp {
 
   /** Whether warm-up is over. */
   boolean isDone() {
-    return flat >= WITHOUT_GROWTH && compiling < QUIET || count >= max;
+    return flatPeriods >= MAX_FLAT_PERIODS && compiling < MAX_COMPILER_SHARE || count >= max;
   }
 }

@@ -35,8 +35,8 @@ final class Workload implements AutoCloseable {
   private static final int PREPARERS = 64;
   private static final int MANY = 100_000;
   private static final int MANY_PREPARERS = 256;
-  private static final Duration STRETCH = Duration.ofSeconds(20);
-  private static final Duration SHORT = Duration.ofMillis(100);
+  private static final Duration LONG_BURST = Duration.ofSeconds(20);
+  private static final Duration SHORT_BURST = Duration.ofMillis(100);
   /** Long enough for most background work after a bulk load. */
   private static final Duration REST = Duration.ofSeconds(30);
   private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(10);
@@ -75,9 +75,9 @@ final class Workload implements AutoCloseable {
     }
 
     /** The code paths exercised, see {@link Subject#code}. A mix adds none of its own. */
-    private String code(Target asked, boolean isWorkload) {
+    private String code(Target target, boolean isWorkload) {
       return String.join(" ", (scenario == Scenario.MIX ? Scenario.WRITE : scenario).command(),
-          asked == Target.LEADER ? "leader" : "others", connectionEach ? "connections" : "",
+          target == Target.LEADER ? "leader" : "others", connectionEach ? "connections" : "",
           isWorkload ? "policies" : "");
     }
   }
@@ -87,22 +87,22 @@ final class Workload implements AutoCloseable {
   private final List<SharedConnections> connections = new ArrayList<>();
   private final List<Subject> subjects = new ArrayList<>();
 
-  private Workload(Plan plan, Cluster cluster, Session session, Consumer<String> say)
+  private Workload(Plan plan, Cluster cluster, Session session, Consumer<String> progress)
       throws BenchException, InterruptedException {
     this.plan = plan;
     boolean done = false;
     try {
       ClientSettings settings = cluster.settings();
       if (plan.policies > 0) {
-        putPolicies(cluster, say);
+        putPolicies(cluster, progress);
         settings = workload(cluster);
       }
       Secrets secrets = session.secrets(plan.valueBytes);
       if (plan.scenario.needsSecrets()) {
         Access owner = access(cluster, cluster.settings(), Target.LEADER);
-        preload(plan.secrets, secrets::count, () -> secrets.write(owner), say);
+        preload(plan.secrets, secrets::count, () -> secrets.write(owner), progress);
       }
-      secrets.settle(plan.secrets);
+      secrets.freezeReadSet(plan.secrets);
       measure(cluster, plan.scenario.command(), "our cluster", plan.code(plan.target, plan.policies > 0),
           operation(cluster, settings, secrets, plan.target));
       if (plan.policies > 0)
@@ -120,9 +120,9 @@ final class Workload implements AutoCloseable {
   }
 
   /** Preloads the secrets and policies that the plan needs. */
-  static Workload prepare(Plan plan, Cluster cluster, Session session, Consumer<String> say)
+  static Workload prepare(Plan plan, Cluster cluster, Session session, Consumer<String> progress)
       throws BenchException, InterruptedException {
-    return new Workload(plan, cluster, session, say);
+    return new Workload(plan, cluster, session, progress);
   }
 
   /** The report key for a target in {@link Plan#also}. */
@@ -197,29 +197,29 @@ final class Workload implements AutoCloseable {
     return () -> (ThreadLocalRandom.current().nextInt(MIX) == 0 ? write : read).run();
   }
 
-  /** Runs {@code write} until {@code count} reaches {@code wanted}; throws if a write fails. */
-  static void preload(int wanted, LongSupplier count, Load.Operation write, Consumer<String> say)
+  /** Runs {@code write} until {@code count} reaches {@code total}; throws if a write fails. */
+  static void preload(int total, LongSupplier count, Load.Operation write, Consumer<String> progress)
       throws InterruptedException, BenchException {
-    long missing = wanted - count.getAsLong();
+    long missing = total - count.getAsLong();
     if (missing <= 0)
       return;
-    say.accept("preloading " + missing + " values");
-    for (long left; (left = wanted - count.getAsLong()) > 0;) {
+    progress.accept("preloading " + missing + " values");
+    for (long left; (left = total - count.getAsLong()) > 0;) {
       // Use short bursts near the end, to limit the overshoot.
       boolean isFar = left > MANY;
-      Round round = Load.closed(isFar ? MANY_PREPARERS : PREPARERS, Duration.ZERO, isFar ? STRETCH : SHORT, write);
+      Round round = Load.closed(isFar ? MANY_PREPARERS : PREPARERS, Duration.ZERO, isFar ? LONG_BURST : SHORT_BURST, write);
       for (Map.Entry<String, Long> error : round.errors().entrySet()) {
         throw new BenchException("cannot preload the values: " + error.getKey());
       }
       if (isFar)
-        say.accept(String.format(Locale.ROOT, "%d left to write, %.0f/s", wanted - count.getAsLong(), round.rate()));
+        progress.accept(String.format(Locale.ROOT, "%d left to write, %.0f/s", total - count.getAsLong(), round.rate()));
     }
     if (missing > MANY)
       Thread.sleep(REST);
   }
 
-  private void putPolicies(Cluster cluster, Consumer<String> say) throws BenchException, InterruptedException {
-    say.accept("writing " + plan.policies + " policies");
+  private void putPolicies(Cluster cluster, Consumer<String> progress) throws BenchException, InterruptedException {
+    progress.accept("writing " + plan.policies + " policies");
     String pattern = "^spiffe://" + dev(cluster).trustRoot().replace(".", "\\.") + "/" + WORKLOAD;
     AtomicLong next = new AtomicLong();
     try (SpikeClient client = SpikeClient.open(cluster.settings())) {
@@ -248,10 +248,10 @@ final class Workload implements AutoCloseable {
   private ClientSettings workload(Cluster cluster) throws BenchException {
     DevFile dev = dev(cluster);
     try {
-      ControlClient line = keep(ControlClient.connect(dev));
+      ControlClient control = keep(ControlClient.connect(dev));
       String id = "spiffe://" + dev.trustRoot() + "/" + WORKLOAD + plan.policies / 2;
       SvidSource identity = keep(
-          WorkloadSvidSource.open(line.request("as", id).getFirst().getFirst(), IDENTITY_TIMEOUT, _ -> true));
+          WorkloadSvidSource.open(control.request("as", id).getFirst().getFirst(), IDENTITY_TIMEOUT, _ -> true));
       ClientSettings settings = cluster.settings();
       return ClientSettings.of(settings.addresses().stream().map(URI::toString).toList(), identity, settings.isNexus());
     } catch (IOException | DevException e) {

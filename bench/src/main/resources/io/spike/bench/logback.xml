@@ -1,4 +1,4 @@
-<!-- Figures go to standard output, so only what is wrong is said, and elsewhere. -->
+<!-- Results go to standard output, so log only problems, to standard error. -->
 <configuration>
   <appender name="err" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>

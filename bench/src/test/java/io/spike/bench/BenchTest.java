@@ -83,12 +83,12 @@ class BenchTest {
     StringWriter err = new StringWriter();
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     try (SvidSource identity = authority.svidSource(SpiffeId.parse("spiffe://spike.ist/bench"))) {
-      ClientSettings nobody = ClientSettings.of(List.of("https://127.0.0.1:1"), identity, _ -> true)
+      ClientSettings unreachable = ClientSettings.of(List.of("https://127.0.0.1:1"), identity, _ -> true)
           .withDeadline(Duration.ofMillis(100));
-      BenchVerb asking = new BenchVerb() {
+      BenchVerb command = new BenchVerb() {
         @Override
         public Command command() {
-          return Command.named("ask", "", "");
+          return Command.named("probe", "", "");
         }
 
         @Override
@@ -96,10 +96,10 @@ class BenchTest {
 
         @Override
         public int call() throws Exception {
-          return Clients.nodes(nobody, Target.LEADER).size();
+          return Clients.nodes(unreachable, Target.LEADER).size();
         }
       };
-      assertThat(Bench.run(List.of(asking), List.of("ask"), new PrintWriter(new StringWriter()),
+      assertThat(Bench.run(List.of(command), List.of("probe"), new PrintWriter(new StringWriter()),
           new PrintWriter(err, true))).isEqualTo(2);
     }
     assertThat(err.toString()).startsWith("Error: ").contains("127.0.0.1:1").hasLineCount(1);

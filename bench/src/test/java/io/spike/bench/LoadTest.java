@@ -17,13 +17,13 @@ class LoadTest {
   @Test
   void eachClientHasOneOperationInFlight() throws InterruptedException {
     AtomicInteger now = new AtomicInteger();
-    AtomicInteger most = new AtomicInteger();
+    AtomicInteger maxInFlight = new AtomicInteger();
     Load.closed(5, Duration.ZERO, SHORT, () -> {
-      most.accumulateAndGet(now.incrementAndGet(), Math::max);
+      maxInFlight.accumulateAndGet(now.incrementAndGet(), Math::max);
       LockSupport.parkNanos(1_000_000);
       now.decrementAndGet();
     });
-    assertThat(most).hasValue(5);
+    assertThat(maxInFlight).hasValue(5);
   }
 
   @Test

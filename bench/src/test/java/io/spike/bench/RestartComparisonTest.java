@@ -41,11 +41,11 @@ class RestartComparisonTest {
     assertThat(events).endsWith("disconnect", "stop A");
   }
 
-  private static List<Series> run(int rounds, Contender... clusters) throws Exception {
+  private static List<Series> run(int rounds, KvCluster... clusters) throws Exception {
     return new RestartComparison(List.of(clusters), 10, 3, Path.of(""), _ -> {}).rounds(rounds, SHORT, SHORT);
   }
 
-  private final class FakeCluster implements Contender, Contender.Client {
+  private final class FakeCluster implements KvCluster, KvCluster.Client {
 
     private final String name;
     private final boolean supportsConnect;

@@ -131,10 +131,10 @@ class SharedConnectionsTest {
     List<Future<?>> callers = new ArrayList<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < CALLERS; i++) {
-        String words = "caller " + i;
+        String text = "caller " + i;
         callers.add(threads.submit(() -> {
           do {
-            assertThat(poster.post("/", words.getBytes(StandardCharsets.US_ASCII))).asString().isEqualTo(words);
+            assertThat(poster.post("/", text.getBytes(StandardCharsets.US_ASCII))).asString().isEqualTo(text);
           } while (more.getAsBoolean());
           return null;
         }));

@@ -68,24 +68,24 @@ class WarmUpTest {
   @Test
   void keepsErrorsOfAllPeriods() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
-    List<String> said = new ArrayList<>();
+    List<String> messages = new ArrayList<>();
     Round warm = WarmUp.run(2, Duration.ofMillis(20), WarmUp.MAX, () -> {
       if (calls.incrementAndGet() == 1)
         throw new IllegalStateException("once");
-    }, Stream::empty, said::add);
+    }, Stream::empty, messages::add);
     assertThat(warm.errors()).containsOnly(Map.entry("once", 1L));
-    assertThat(said).hasSizeBetween(5, WarmUp.MAX).allMatch(line -> line.startsWith("warming up for 0 s: "));
+    assertThat(messages).hasSizeBetween(5, WarmUp.MAX).allMatch(line -> line.startsWith("warming up for 0 s: "));
   }
 
   @Test
   void alreadyWarmCodeNeedsOnePeriod() {
     Session session = new Session(12);
     Subject gets = subject().withCode("read");
-    assertThat(session.stretches(gets)).isEqualTo(12);
-    assertThat(session.stretches(gets)).isEqualTo(1);
-    assertThat(session.stretches(subject().withCode("write"))).isEqualTo(12);
-    assertThat(session.stretches(subject())).isEqualTo(12);
-    assertThat(session.stretches(subject())).as("a subject with its own processes starts cold").isEqualTo(12);
+    assertThat(session.warmUpPeriods(gets)).isEqualTo(12);
+    assertThat(session.warmUpPeriods(gets)).isEqualTo(1);
+    assertThat(session.warmUpPeriods(subject().withCode("write"))).isEqualTo(12);
+    assertThat(session.warmUpPeriods(subject())).isEqualTo(12);
+    assertThat(session.warmUpPeriods(subject())).as("a subject with its own processes starts cold").isEqualTo(12);
   }
 
   private static Subject subject() {

@@ -43,29 +43,29 @@ public final class InProcessStore implements AutoCloseable {
    * @param tenants number of tenants, including the system tenant; numbered from 0
    */
   public static InProcessStore begin(Path directory, int tenants) throws IOException {
-    InProcessStore lone = new InProcessStore(EventStore.open(directory));
+    InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
     try (RootKey root = new RootKey(rootKey(), Crypto.random(16), 1)) {
-      lone.begin(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
+      inProcess.begin(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
           Crypto.random(32), CALLER));
     }
-    lone.unseal();
-    lone.begin(lone.store.control().distributed(CALLER, 1));
+    inProcess.unseal();
+    inProcess.begin(inProcess.store.control().distributed(CALLER, 1));
     for (int i = 1; i < tenants; i++) {
-      lone.begin(lone.encrypt(0, "tenant-" + i, START, new TenantMutation.CreateTenant("tenant-" + i)));
+      inProcess.begin(inProcess.encrypt(0, "tenant-" + i, START, new TenantMutation.CreateTenant("tenant-" + i)));
     }
-    return lone;
+    return inProcess;
   }
 
   /** Recreates a cluster's store from its initial entries. */
   public static InProcessStore begin(Path directory, List<byte[]> first) throws IOException {
-    InProcessStore lone = new InProcessStore(EventStore.open(directory));
+    InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
     for (byte[] entry : first) {
-      lone.beginWith(entry);
-      if (!lone.store.isUnsealed()) {
-        lone.unseal();
+      inProcess.beginWith(entry);
+      if (!inProcess.store.isUnsealed()) {
+        inProcess.unseal();
       }
     }
-    return lone;
+    return inProcess;
   }
 
   /** The root key that all runs share; the caller closes it. */

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuditCommand extends BenchVerb {
 
   private static final int FRAME = 2000;
-  private static final int QUESTIONS = 200;
+  private static final int QUERIES = 200;
   private static final long DAYS = 30;
   private static final long HOUR = 3_600_000_000_000L;
   private static final String NODE = "nexus-1";
@@ -57,7 +57,7 @@ public final class AuditCommand extends BenchVerb {
 
   private final WorkDirectory work;
   private int records;
-  private int answers;
+  private int accesses;
   private int identities;
   private int secrets;
 
@@ -78,14 +78,14 @@ public final class AuditCommand extends BenchVerb {
   @Override
   public void read(Parsed given) throws CommandException {
     records = given.number("--records");
-    answers = given.number("--answers");
+    accesses = given.number("--answers");
     identities = given.number("--identities");
     secrets = given.number("--secrets");
   }
 
   @Override
   public int call() throws Exception {
-    if (records < FRAME || answers < 1 || identities < 1 || secrets < 1) {
+    if (records < FRAME || accesses < 1 || identities < 1 || secrets < 1) {
       throw new IllegalArgumentException("--records must be at least " + FRAME + ", and the other flags at least 1");
     }
     for (RecordingMode mode : List.of(RecordingMode.FULL, RecordingMode.FOLDED)) {
@@ -99,37 +99,37 @@ public final class AuditCommand extends BenchVerb {
 
   private void record(RecordingMode mode) throws Exception {
     Path directory = work.begin();
-    try (InProcessStore lone = InProcessStore.begin(directory.resolve("store"), 1);
-        AuditIndex index = lone.store().auditIndex(directory.resolve("audit"));
+    try (InProcessStore inProcess = InProcessStore.begin(directory.resolve("store"), 1);
+        AuditIndex index = inProcess.store().auditIndex(directory.resolve("audit"));
         Journal journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0)) {
       long start = cpu();
       Random random = new Random(1);
-      for (int i = 0; i < answers; i++) {
+      for (int i = 0; i < accesses; i++) {
         // A hundred callers that read a few secrets again and again.
-        Accesses.EncryptedRecord encrypted = lone.store().accesses()
+        Accesses.EncryptedRecord encrypted = inProcess.store().accesses()
             .encrypt("", read(random.nextInt(100), random.nextInt(5), i, "request-" + i));
         journal.append(encrypted.tenant(), encrypted.encrypted());
       }
       long kept = cpu();
-      Writer writer = writer(lone);
-      lone.store().projections().add(index);
-      try (JournalTask _ = new JournalTask(journal, lone.store(), writer, InstantSource.system(), NODE, "spiffe://a/b",
+      Writer writer = writer(inProcess);
+      inProcess.store().projections().add(index);
+      try (JournalTask _ = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE, "spiffe://a/b",
           _ -> mode)) {
-        while (journal.backlog().bytes() > 0 || index.position() < lone.store().state().sequence()) {
+        while (journal.backlog().bytes() > 0 || index.position() < inProcess.store().state().sequence()) {
           Thread.sleep(10);
         }
       }
-      long brought = cpu();
+      long flushed = cpu();
       print("%-7s %6.1f us to journal an access, %6.1f us to add it to a node's log and index%n",
-          mode.name().toLowerCase(Locale.ROOT), (kept - start) / 1e3 / answers, (brought - kept) / 1e3 / answers);
-      lone.store().projections().close();
+          mode.name().toLowerCase(Locale.ROOT), (kept - start) / 1e3 / accesses, (flushed - kept) / 1e3 / accesses);
+      inProcess.store().projections().close();
     } finally {
       work.end(directory);
     }
   }
 
-  private static Writer writer(InProcessStore lone) {
-    return new Writer(lone.store(), (proposal, _) -> applied(lone, proposal), InstantSource.system());
+  private static Writer writer(InProcessStore inProcess) {
+    return new Writer(inProcess.store(), (proposal, _) -> applied(inProcess, proposal), InstantSource.system());
   }
 
   /** Alternates the modes, because machine speed drifts. */
@@ -141,7 +141,7 @@ public final class AuditCommand extends BenchVerb {
       for (int round = -WARM_UP; round < ROUNDS; round++) {
         for (int i = 0; i < modes.size(); i++) {
           int at = round % 2 == 0 ? i : modes.size() - 1 - i;
-          RecordedReads.Cost cost = reads.read(answers / 2, modes.get(at), AuditCommand::cpu);
+          RecordedReads.Cost cost = reads.read(accesses / 2, modes.get(at), AuditCommand::cpu);
           if (round >= 0) {
             costs.computeIfAbsent(at, _ -> new ArrayList<>()).add(cost);
           }
@@ -167,10 +167,10 @@ public final class AuditCommand extends BenchVerb {
     return sorted[sorted.length / 2];
   }
 
-  private static CompletableFuture<byte[]> applied(InProcessStore lone, byte[] proposal) {
+  private static CompletableFuture<byte[]> applied(InProcessStore inProcess, byte[] proposal) {
     try {
       return CompletableFuture
-          .completedFuture(BatchFrame.outcomes(lone.apply(BatchFrame.encode(InProcessStore.START, List.of(proposal))))
+          .completedFuture(BatchFrame.outcomes(inProcess.apply(BatchFrame.encode(InProcessStore.START, List.of(proposal))))
               .getFirst());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -186,10 +186,10 @@ public final class AuditCommand extends BenchVerb {
 
   private void find() throws Exception {
     Path directory = work.begin();
-    try (InProcessStore lone = InProcessStore.begin(directory.resolve("store"), 1);
-        AuditIndex index = lone.store().auditIndex(directory.resolve("audit"))) {
+    try (InProcessStore inProcess = InProcessStore.begin(directory.resolve("store"), 1);
+        AuditIndex index = inProcess.store().auditIndex(directory.resolve("audit"))) {
       long begin = System.nanoTime();
-      lone.store().projections().add(index);
+      inProcess.store().projections().add(index);
       Random random = new Random(2);
       long step = DAYS * 24 * HOUR / records;
       for (int first = 0; first < records; first += FRAME) {
@@ -197,39 +197,39 @@ public final class AuditCommand extends BenchVerb {
         for (int i = first; i < first + FRAME; i++) {
           frame.add(read(random.nextInt(identities), random.nextInt(secrets), i * step, "request-" + i).encode());
         }
-        lone.accept(
+        inProcess.accept(
             BatchFrame.encode(InProcessStore.START,
-                List.of(lone.store().accesses().propose(0, InProcessStore.CALLER, NODE,
+                List.of(inProcess.store().accesses().propose(0, InProcessStore.CALLER, NODE,
                     1, first + 1L, frame))));
       }
-      while (index.position() < lone.store().state().sequence()) {
+      while (index.position() < inProcess.store().state().sequence()) {
         Thread.sleep(10);
       }
       double seconds = (System.nanoTime() - begin) / 1e9;
       print("%d records in %.0f s; bytes per record: %d in the log, %d in the index%n", records, seconds,
           size(directory.resolve("store")) / records, size(directory.resolve("audit")) / records);
       long newest = InProcessStore.START + records * step;
-      answer("an identity's last hour", index,
+      measureQuery("an identity's last hour", index,
           (found, i) -> page(found, filter(read(i % identities, 0, 0, "").actor(), "",
               newest - HOUR)));
-      answer("an identity's newest " + PAGE, index,
+      measureQuery("an identity's newest " + PAGE, index,
           (found, i) -> page(found, filter(read(i % identities, 0, 0, "").actor(), "", 0)));
-      answer("who read a secret, ever", index, (found, i) -> found.usesOf(read(0, i % secrets, 0, "").path()).size());
-      answer("who read a secret in a day", index, (found, i) -> found
+      measureQuery("who read a secret, ever", index, (found, i) -> found.usesOf(read(0, i % secrets, 0, "").path()).size());
+      measureQuery("who read a secret in a day", index, (found, i) -> found
           .uses(filter("", read(0, i % secrets, 0, "").path(), newest - 24 * HOUR), null, records).uses().size());
-      print("index rebuilt in %.0f s%n", rebuild(lone, index));
-      lone.store().projections().close();
+      print("index rebuilt in %.0f s%n", rebuild(inProcess, index));
+      inProcess.store().projections().close();
     } finally {
       work.end(directory);
     }
   }
 
   /** Seconds for which a node cannot serve audit queries after losing its index. */
-  private static double rebuild(InProcessStore lone, AuditIndex index) throws InterruptedException {
+  private static double rebuild(InProcessStore inProcess, AuditIndex index) throws InterruptedException {
     int before = index.builds();
     long begin = System.nanoTime();
-    lone.store().projections().rebuild(AuditIndex.NAME);
-    while (index.builds() == before || index.position() < lone.store().state().sequence()) {
+    inProcess.store().projections().rebuild(AuditIndex.NAME);
+    while (index.builds() == before || index.position() < inProcess.store().state().sequence()) {
       Thread.sleep(10);
     }
     return (System.nanoTime() - begin) / 1e9;
@@ -247,20 +247,20 @@ public final class AuditCommand extends BenchVerb {
 
   /** Runs one audit query and returns its row count. */
   private interface Query {
-    int ask(IndexReader found, int i);
+    int run(IndexReader found, int i);
   }
 
-  private void answer(String what, AuditIndex index, Query question) {
-    long[] nanos = new long[QUESTIONS];
+  private void measureQuery(String what, AuditIndex index, Query query) {
+    long[] nanos = new long[QUERIES];
     long rows = 0;
-    for (int i = 0; i < QUESTIONS; i++) {
+    for (int i = 0; i < QUERIES; i++) {
       long begin = System.nanoTime();
-      rows += question.ask(index.read(), i * 7);
+      rows += query.run(index.read(), i * 7);
       nanos[i] = System.nanoTime() - begin;
     }
     Arrays.sort(nanos);
-    print("%-28s %7.2f ms, 99th percentile %7.2f ms, %d rows%n", what, nanos[QUESTIONS / 2] / 1e6,
-        nanos[QUESTIONS * 99 / 100] / 1e6, rows / QUESTIONS);
+    print("%-28s %7.2f ms, 99th percentile %7.2f ms, %d rows%n", what, nanos[QUERIES / 2] / 1e6,
+        nanos[QUERIES * 99 / 100] / 1e6, rows / QUERIES);
   }
 
   private static long size(Path directory) throws IOException {

@@ -71,7 +71,7 @@ final class RecordedReads implements AutoCloseable {
   private static final String NODE = "nexus-1";
   private static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");
 
-  private final InProcessStore lone;
+  private final InProcessStore inProcess;
   private final AuditIndex index;
   private final Journal journal;
   private final JournalTask task;
@@ -96,16 +96,16 @@ final class RecordedReads implements AutoCloseable {
     DevAuthority authority = DevAuthority.create(NEXUS.trustDomain(), Duration.ofHours(1));
     nexus = authority.svidSource(NEXUS);
     pilot = authority.svidSource(SpiffeId.parse(InProcessStore.CALLER.spiffeId()));
-    lone = InProcessStore.begin(directory.resolve("store"), 2);
-    index = lone.store().auditIndex(directory.resolve("audit"));
-    lone.store().projections().add(index);
+    inProcess = InProcessStore.begin(directory.resolve("store"), 2);
+    index = inProcess.store().auditIndex(directory.resolve("audit"));
+    inProcess.store().projections().add(index);
     journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0);
-    Writer writer = writing.apply(lone);
-    task = new JournalTask(journal, lone.store(), writer, InstantSource.system(), NODE, NEXUS.toString(), _ -> mode());
-    kept = new AccessJournal(lone.store(), journal, task, _ -> mode());
-    int tenant = lone.store().tenant("tenant-1").orElseThrow();
+    Writer writer = writing.apply(inProcess);
+    task = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE, NEXUS.toString(), _ -> mode());
+    kept = new AccessJournal(inProcess.store(), journal, task, _ -> mode());
+    int tenant = inProcess.store().tenant("tenant-1").orElseThrow();
     for (int i = 0; i < SECRETS; i++) {
-      lone.accept(BatchFrame.encode(InProcessStore.START, List.of(lone.encrypt(tenant, "put-" + i, InProcessStore.START,
+      inProcess.accept(BatchFrame.encode(InProcessStore.START, List.of(inProcess.encrypt(tenant, "put-" + i, InProcessStore.START,
           Mutation.of("secret-" + i, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
               ("{\"value\":\"" + "x".repeat(256) + "\"}").getBytes(UTF_8))))));
       requests.add(SecretCodecs.GET_REQUEST.encode(new GetSecretRequest("tenants/tenant-1/secret-" + i, 0)));
@@ -126,22 +126,22 @@ final class RecordedReads implements AutoCloseable {
 
   private Router router(Writer writer) {
     ClusterMember self = new ClusterMember(new Member(NODE, "127.0.0.1:1"), URI.create("https://127.0.0.1:1"));
-    Reader reader = new Reader(lone.store(), _ -> CompletableFuture.completedFuture(null), InstantSource.system());
-    Tenants tenants = new Tenants(lone.store(), reader, writer, false);
-    MetadataReader metadata = new MetadataReader(lone.store(), InstantSource.system());
+    Reader reader = new Reader(inProcess.store(), _ -> CompletableFuture.completedFuture(null), InstantSource.system());
+    Tenants tenants = new Tenants(inProcess.store(), reader, writer, false);
+    MetadataReader metadata = new MetadataReader(inProcess.store(), InstantSource.system());
     SpikeApi api = new SpikeApi(SecretRoutes.of(
-        new SecretService(lone.store(), tenants, reader, writer, metadata, InstantSource.system(), ValuesJson::names,
+        new SecretService(inProcess.store(), tenants, reader, writer, metadata, InstantSource.system(), ValuesJson::names,
             10,
             _ -> Optional.empty()),
-        new SecretImport(lone.store(), tenants, reader, writer, metadata, 10)));
-    Audit audit = new Audit((_, _, _) -> {}, answer -> {
+        new SecretImport(inProcess.store(), tenants, reader, writer, metadata, 10)));
+    Audit audit = new Audit((_, _, _) -> {}, access -> {
       if (mode != null) {
-        kept.keep(answer);
+        kept.keep(access);
       }
     });
     return new Router(List.of(api), Authenticator.CERTIFICATES,
-        new Authorizer(Roles.from(java.util.Map.of()), lone.store()::allowing, lone.store()::tenant), audit, _ -> {},
-        new NodeState(self, List.of(self), lone.store(), InstantSource.system(), "", ""), reader::confirm);
+        new Authorizer(Roles.from(java.util.Map.of()), inProcess.store()::allowing, inProcess.store()::tenant), audit, _ -> {},
+        new NodeState(self, List.of(self), inProcess.store(), InstantSource.system(), "", ""), reader::confirm);
   }
 
   /**
@@ -175,7 +175,7 @@ final class RecordedReads implements AutoCloseable {
         throw new IOException("a read failed: " + e.getCause(), e);
       }
     }
-    while (journal.backlog().bytes() > 0 || index.position() < lone.store().state().sequence()) {
+    while (journal.backlog().bytes() > 0 || index.position() < inProcess.store().state().sequence()) {
       Thread.sleep(10);
     }
     return new Cost(reads * 1e9 / (end - begin), (cpu.getAsLong() - before) / 1e3 / reads);
@@ -187,9 +187,9 @@ final class RecordedReads implements AutoCloseable {
     server.close();
     task.close();
     journal.close();
-    lone.store().projections().close();
+    inProcess.store().projections().close();
     index.close();
-    lone.close();
+    inProcess.close();
     pilot.close();
     nexus.close();
   }

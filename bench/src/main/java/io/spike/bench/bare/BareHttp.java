@@ -73,8 +73,8 @@ public final class BareHttp implements AutoCloseable {
   }
 
   private static String port(Process server) throws IOException {
-    BufferedReader said = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
-    String line = said.readLine();
+    BufferedReader output = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
+    String line = output.readLine();
     if (line == null) {
       throw new IOException("the bare server did not start");
     }

@@ -36,7 +36,7 @@ final class BareServer {
         MtlsServer server = MtlsServer.start(MtlsServer.Settings.of("bare",
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), identity, _ -> true,
             Limits.MAX_BODY_BYTES),
-            new Constant(answer(Integer.parseInt(arguments[1]))))) {
+            new Constant(responseBody(Integer.parseInt(arguments[1]))))) {
       System.out.println(server.port());
       while (System.in.read() >= 0) {
         // Only EOF matters.
@@ -45,16 +45,16 @@ final class BareServer {
     System.exit(0);
   }
 
-  private static byte[] answer(int valueBytes) {
+  private static byte[] responseBody(int valueBytes) {
     return ("{\"data\":{\"value\":\"" + "x".repeat(valueBytes) + "\"}}").getBytes(StandardCharsets.US_ASCII);
   }
 
   private static final class Constant extends Handler.Abstract.NonBlocking {
 
-    private final byte[] answer;
+    private final byte[] body;
 
-    Constant(byte[] answer) {
-      this.answer = answer;
+    Constant(byte[] body) {
+      this.body = body;
     }
 
     @Override
@@ -65,8 +65,8 @@ final class BareServer {
           return;
         }
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/json");
-        response.getHeaders().put(HttpHeader.CONTENT_LENGTH, answer.length);
-        response.write(true, ByteBuffer.wrap(answer), callback);
+        response.getHeaders().put(HttpHeader.CONTENT_LENGTH, body.length);
+        response.write(true, ByteBuffer.wrap(body), callback);
       });
       return true;
     }

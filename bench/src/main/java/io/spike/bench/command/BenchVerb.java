@@ -53,7 +53,7 @@ public abstract class BenchVerb {
     return Files.isDirectory(directory) && Files.isWritable(directory);
   }
 
-  protected final void say(String text) {
+  protected final void printProgress(String text) {
     err.println("bench: " + text);
   }
 

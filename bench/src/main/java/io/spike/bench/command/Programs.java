@@ -13,6 +13,6 @@ public final class Programs {
 
   public static Optional<Path> onPath(String name) {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-        .map(place -> Path.of(place).resolve(name)).filter(Files::isExecutable).findFirst();
+        .map(directory -> Path.of(directory).resolve(name)).filter(Files::isExecutable).findFirst();
   }
 }

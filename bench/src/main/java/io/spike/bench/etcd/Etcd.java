@@ -19,7 +19,7 @@ public final class Etcd implements AutoCloseable {
 
   private static final int NODES = 3;
   private static final Duration START = Duration.ofSeconds(30);
-  private static final Duration LOOK = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration STOP = Duration.ofSeconds(10);
   private static final String PROGRAM = "etcd";
   /** Otherwise etcd rejects writes after 2 GiB. */
@@ -98,12 +98,12 @@ public final class Etcd implements AutoCloseable {
     long end = System.nanoTime() + START.toNanos();
     while (System.nanoTime() < end) {
       for (EtcdClient client : clients) {
-        if (client.leads()) {
+        if (client.isLeader()) {
           return client;
         }
       }
       for (Process process : processes) {
-        if (process.waitFor(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new IOException("etcd exited with status " + process.exitValue() + "; its logs are in " + directory);
         }
       }

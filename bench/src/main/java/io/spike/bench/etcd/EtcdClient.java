@@ -62,8 +62,8 @@ public final class EtcdClient implements AutoCloseable {
 
   /** A linearizable read, which is etcd's default; throws when there is no such key. */
   public byte[] get(byte[] key) throws IOException {
-    UnknownFieldSet answer = call(RANGE, UnknownFieldSet.newBuilder().addField(KEY, bytes(key)).build());
-    for (ByteString found : answer.getField(RANGE_KVS).getLengthDelimitedList()) {
+    UnknownFieldSet response = call(RANGE, UnknownFieldSet.newBuilder().addField(KEY, bytes(key)).build());
+    for (ByteString found : response.getField(RANGE_KVS).getLengthDelimitedList()) {
       for (ByteString value : parse(found).getField(KV_VALUE).getLengthDelimitedList()) {
         return value.toByteArray();
       }
@@ -72,7 +72,7 @@ public final class EtcdClient implements AutoCloseable {
   }
 
   /** Whether this node is reachable and is the leader. */
-  boolean leads() {
+  boolean isLeader() {
     try {
       UnknownFieldSet status = call(STATUS, UnknownFieldSet.getDefaultInstance());
       UnknownFieldSet header = parse(status.getField(STATUS_HEADER).getLengthDelimitedList().getFirst());

@@ -63,13 +63,13 @@ public final class SharedConnection implements AutoCloseable {
   /** Shared by all connections, since it never blocks. */
   private static final EventLoopGroup LOOP = new NioEventLoopGroup(1, new DefaultThreadFactory("bench-http", true));
 
-  /** A request and its response. Only {@code answer} may be used outside the event loop. */
+  /** A request and its response. Only {@code response} may be used outside the event loop. */
   private static final class Exchange {
 
     final String target;
     final byte[] body;
     /** Null if the node did not process it. */
-    final CompletableFuture<byte @Nullable []> answer = new CompletableFuture<>();
+    final CompletableFuture<byte @Nullable []> response = new CompletableFuture<>();
     final ByteArrayOutputStream content = new ByteArrayOutputStream();
     /** Empty for success. */
     String refusal = "";
@@ -81,14 +81,14 @@ public final class SharedConnection implements AutoCloseable {
 
     void end() {
       if (refusal.isEmpty()) {
-        answer.complete(content.toByteArray());
+        response.complete(content.toByteArray());
       } else {
         fail(refusal);
       }
     }
 
-    void fail(String how) {
-      answer.completeExceptionally(new IOException(how));
+    void fail(String reason) {
+      response.completeExceptionally(new IOException(reason));
     }
   }
 
@@ -114,8 +114,8 @@ public final class SharedConnection implements AutoCloseable {
         .option(ChannelOption.TCP_NODELAY, true).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, TIMEOUT_SECONDS * 1000)
         .handler(new ChannelInitializer<Channel>() {
           @Override
-          protected void initChannel(Channel made) {
-            made.pipeline().addLast(tls, handler);
+          protected void initChannel(Channel created) {
+            created.pipeline().addLast(tls, handler);
           }
         }).connect(address.getHost(), address.getPort()).awaitUninterruptibly();
     channel = connected.channel();
@@ -164,7 +164,7 @@ public final class SharedConnection implements AutoCloseable {
     if (due.compareAndSet(false, true))
       LOOP.execute(this::sendWaiting);
     try {
-      return exchange.answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return exchange.response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw new IOException(authority + " " + Objects.requireNonNull(e.getCause()).getMessage(), e);
     } catch (TimeoutException e) {
@@ -180,7 +180,7 @@ public final class SharedConnection implements AutoCloseable {
     ChannelHandlerContext context = channel.pipeline().context(handler);
     for (Exchange next; (next = waiting.poll()) != null;) {
       if (ending || context == null) {
-        next.answer.complete(null);
+        next.response.complete(null);
       } else {
         send(next, context);
       }
@@ -265,10 +265,10 @@ public final class SharedConnection implements AutoCloseable {
     @Override
     public void onStreamClosed(Http2Stream stream) {
       Exchange exchange = stream.getProperty(exchangeKey);
-      if (exchange == null || exchange.answer.isDone())
+      if (exchange == null || exchange.response.isDone())
         return;
       if (connection.goAwayReceived() && stream.id() > connection.local().lastStreamKnownByPeer()) {
-        exchange.answer.complete(null);
+        exchange.response.complete(null);
       } else {
         exchange.fail("closed the connection without a response");
       }

@@ -30,7 +30,7 @@ public class AuthorizerBenchmark {
 
   private final ActivePolicies policies = new ActivePolicies();
   private Authorizer authorizer = new Authorizer(Roles.from(Map.of()),
-      (caller, path, wanted) -> policies.allowing(caller, path, SYSTEM, wanted), _ -> Optional.of(SYSTEM));
+      (caller, path, permission) -> policies.allowing(caller, path, SYSTEM, permission), _ -> Optional.of(SYSTEM));
   private Requests requests = new Requests(POLICIES);
   private SpiffeId superuser = new SpiffeId(Roles.DEFAULT_TRUST_ROOT, Role.SUPERUSER.path());
 

@@ -26,7 +26,7 @@ public class PolicyBenchmark {
   @Param({"10", "10000"})
   public int policies;
 
-  private final ActivePolicies remembering = new ActivePolicies();
+  private final ActivePolicies cached = new ActivePolicies();
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private PolicySet set;
@@ -37,7 +37,7 @@ public class PolicyBenchmark {
   @Setup
   public void begin() {
     set = PolicyShape.ANCHORED.set(policies);
-    remembering.set(SYSTEM, set);
+    cached.set(SYSTEM, set);
     requests = new Requests(policies);
   }
 
@@ -50,6 +50,6 @@ public class PolicyBenchmark {
   @Benchmark
   public Optional<ActivePolicy> remembered() {
     Request request = requests.next();
-    return remembering.allowing(request.caller(), request.path(), SYSTEM, Permission.READ);
+    return cached.allowing(request.caller(), request.path(), SYSTEM, Permission.READ);
   }
 }

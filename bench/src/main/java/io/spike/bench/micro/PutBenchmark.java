@@ -42,19 +42,19 @@ public class PutBenchmark {
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Path directory;
   @SuppressWarnings("NullAway.Init") // likewise
-  private InProcessStore lone;
+  private InProcessStore inProcess;
 
   /** Encrypts everything. */
   @Setup(Level.Trial)
   public void begin() throws IOException {
     directory = Files.createTempDirectory("spike-puts-");
-    lone = InProcessStore.begin(directory, TENANT + 1);
-    first = lone.first();
+    inProcess = InProcessStore.begin(directory, TENANT + 1);
+    first = inProcess.first();
     for (int i = 0; i < BATCHES; i++) {
       long clock = InProcessStore.START + i * BETWEEN_BATCHES;
       int from = i * BATCH;
       batches.add(BatchFrame.encode(clock, IntStream.range(from, from + BATCH)
-          .mapToObj(number -> lone.encrypt(TENANT, "request-" + number, clock, Samples.put(number))).toList()));
+          .mapToObj(number -> inProcess.encrypt(TENANT, "request-" + number, clock, Samples.put(number))).toList()));
     }
     fillWindow();
   }
@@ -64,28 +64,28 @@ public class PutBenchmark {
   public void refill() throws IOException {
     if (next == BATCHES) {
       end();
-      lone = InProcessStore.begin(directory, first);
+      inProcess = InProcessStore.begin(directory, first);
       fillWindow();
     }
   }
 
   private void fillWindow() throws IOException {
     for (next = 0; next < UNMEASURED; next++) {
-      lone.accept(batches.get(next));
+      inProcess.accept(batches.get(next));
     }
   }
 
   @Benchmark
   @OperationsPerInvocation(BATCH)
   public byte[] put() throws IOException {
-    return lone.apply(batches.get(next++));
+    return inProcess.apply(batches.get(next++));
   }
 
   /** Removes the store; every put must be in it. */
   @TearDown(Level.Trial)
   public void end() throws IOException {
-    long written = lone.store().state().sequence();
-    lone.close();
+    long written = inProcess.store().state().sequence();
+    inProcess.close();
     FileTrees.delete(directory);
     if (written != first.size() + next * (long) BATCH) {
       throw new IllegalStateException("some writes were rejected: the log ends at entry " + written);

@@ -67,12 +67,12 @@ public class RouteBenchmark {
   private int next;
   private long clock;
   /** Audit characters, so the JIT keeps the output. */
-  private long told;
+  private long auditBytes;
 
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Path directory;
   @SuppressWarnings("NullAway.Init") // likewise
-  private InProcessStore lone;
+  private InProcessStore inProcess;
   @SuppressWarnings("NullAway.Init") // likewise
   private InProcessApi api;
 
@@ -86,9 +86,9 @@ public class RouteBenchmark {
       gets.add(SecretCodecs.GET_REQUEST.encode(new GetSecretRequest(path, 0)));
     }
     directory = Files.createTempDirectory("spike-routes-");
-    lone = InProcessStore.begin(directory, 2);
+    inProcess = InProcessStore.begin(directory, 2);
     clock = InProcessStore.START;
-    EventStore store = lone.store();
+    EventStore store = inProcess.store();
     InstantSource time = () -> Instant.ofEpochSecond(0, clock);
     Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), time);
     Writer writer = new Writer(store, (proposal, _) -> decide(proposal), time);
@@ -101,7 +101,7 @@ public class RouteBenchmark {
                     _ -> Optional.empty()),
                 new SecretImport(store, tenants, reader, writer, metadata, VERSIONS_KEPT))),
         new Authorizer(Roles.from(Map.of()), store::allowing, store::tenant), new Audit((_, _, _) -> {}, _ -> {}),
-        new AuditStream(line -> told += line.length, true), store::state);
+        new AuditStream(line -> auditBytes += line.length, true), store::state);
     for (int i = 0; i < UNMEASURED; i++) {
       put();
     }
@@ -110,7 +110,7 @@ public class RouteBenchmark {
   private CompletableFuture<byte[]> decide(byte[] proposal) {
     clock += BETWEEN_PUTS;
     try {
-      byte[] outcomes = lone.apply(BatchFrame.encode(clock, List.of(proposal)));
+      byte[] outcomes = inProcess.apply(BatchFrame.encode(clock, List.of(proposal)));
       return CompletableFuture.completedFuture(BatchFrame.outcomes(outcomes).getFirst());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -119,25 +119,25 @@ public class RouteBenchmark {
 
   @Benchmark
   public byte[] get() throws Failure {
-    return answer(GET, gets);
+    return send(GET, gets);
   }
 
   @Benchmark
   public byte[] put() throws Failure {
-    return answer(PUT, puts);
+    return send(PUT, puts);
   }
 
-  private byte[] answer(Map<String, String> query, List<byte[]> requests) throws Failure {
-    HttpResponse answer = api.post(Routes.SECRETS, query, requests.get(next++ & SECRETS - 1).clone(), superuser);
-    if (answer.status() != OK) {
-      throw new IllegalStateException("a request was rejected: " + answer.status() + " " + answer.message());
+  private byte[] send(Map<String, String> query, List<byte[]> requests) throws Failure {
+    HttpResponse response = api.post(Routes.SECRETS, query, requests.get(next++ & SECRETS - 1).clone(), superuser);
+    if (response.status() != OK) {
+      throw new IllegalStateException("a request was rejected: " + response.status() + " " + response.message());
     }
-    return answer.body();
+    return response.body();
   }
 
   @TearDown
   public void end() throws IOException {
-    lone.close();
+    inProcess.close();
     FileTrees.delete(directory);
   }
 }

@@ -19,10 +19,10 @@ record WrittenPut(byte[] proposal, byte[] entry) {
 
   static WrittenPut write() throws IOException {
     Path directory = Files.createTempDirectory("spike-put-");
-    try (InProcessStore lone = InProcessStore.begin(directory, 2)) {
-      byte[] proposal = lone.encrypt(1, "request", InProcessStore.START, Samples.put(0));
-      lone.accept(BatchFrame.encode(InProcessStore.START, List.of(proposal)));
-      return new WrittenPut(proposal, lone.store().log().stored(lone.store().state().sequence()).orElseThrow());
+    try (InProcessStore inProcess = InProcessStore.begin(directory, 2)) {
+      byte[] proposal = inProcess.encrypt(1, "request", InProcessStore.START, Samples.put(0));
+      inProcess.accept(BatchFrame.encode(InProcessStore.START, List.of(proposal)));
+      return new WrittenPut(proposal, inProcess.store().log().stored(inProcess.store().state().sequence()).orElseThrow());
     } finally {
       FileTrees.delete(directory);
     }

@@ -16,7 +16,7 @@ public enum PolicyShape {
   /** The same without anchors, which prevents prefix lookups. */
   UNANCHORED("spiffe://example\\.org/tenant/t%d/workload/w%d", "tenants/t%d/");
 
-  private static final int OF_A_TENANT = 10;
+  private static final int POLICIES_PER_TENANT = 10;
 
   private final String caller;
   private final String path;
@@ -32,8 +32,8 @@ public enum PolicyShape {
   }
 
   private ActivePolicy policy(int number) {
-    int tenant = number / OF_A_TENANT;
-    int workload = number % OF_A_TENANT;
+    int tenant = number / POLICIES_PER_TENANT;
+    int workload = number % POLICIES_PER_TENANT;
     PolicyText text = new PolicyText(caller.formatted(tenant, workload), path.formatted(tenant),
         List.of(Permission.READ), PatternForm.FULL);
     return new ActivePolicy("policy-" + number, 1, 1, 1, 1, text);
@@ -47,8 +47,8 @@ public enum PolicyShape {
    */
   public static String caller(Random random, int size, boolean known) {
     int number = random.nextInt(size);
-    String workload = "w" + number % OF_A_TENANT;
-    return "spiffe://example.org/tenant/t" + number / OF_A_TENANT + "/workload/" + (known ? workload : "other");
+    String workload = "w" + number % POLICIES_PER_TENANT;
+    return "spiffe://example.org/tenant/t" + number / POLICIES_PER_TENANT + "/workload/" + (known ? workload : "other");
   }
 
   /** A random path in the tenant of {@code caller}, unlikely to be cached. */

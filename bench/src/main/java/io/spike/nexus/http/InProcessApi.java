@@ -21,13 +21,13 @@ public final class InProcessApi {
 
   private final Api api;
   private final Pipeline pipeline;
-  private final AuditStream told;
+  private final AuditStream auditStream;
 
   /** Serves {@code api} like the {@link Router} of a node that is always ready and up to date. */
-  public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream told, Supplier<LogState> view) {
+  public InProcessApi(Api api, Authorizer authorizer, Audit audit, AuditStream auditStream, Supplier<LogState> view) {
     this.api = api;
     this.pipeline = new Pipeline(Authenticator.CERTIFICATES, authorizer, audit, view, _ -> {}, Optional::empty);
-    this.told = told;
+    this.auditStream = auditStream;
   }
 
   /**
@@ -41,10 +41,10 @@ public final class InProcessApi {
   public HttpResponse post(String path, Map<String, String> query, byte[] body, SpiffeId peer) throws Failure {
     Sent in = new Sent(path, query, body, peer);
     RequestId id = RequestId.of(Optional.empty());
-    RequestContext notes = new RequestContext(id);
-    HttpResponse answer = pipeline.run(api, api.find(in, Optional.empty()), in, id, Call.deadlineFromNow(), notes);
-    told.tell(notes.line(NODE, in, api.target(in), answer));
-    return answer;
+    RequestContext context = new RequestContext(id);
+    HttpResponse response = pipeline.run(api, api.find(in, Optional.empty()), in, id, Call.deadlineFromNow(), context);
+    auditStream.tell(context.line(NODE, in, api.target(in), response));
+    return response;
   }
 
   /** A buffered request without headers. */

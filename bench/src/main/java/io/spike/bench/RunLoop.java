@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 /**
  * Measures subjects alternately, reversing the order each round, so that drift in machine speed affects all equally.
  */
-final class Turns {
+final class RunLoop {
 
-  private Turns() {}
+  private RunLoop() {}
 
   /**
    * @param warmUp per round and subject, divided among its cases; not measured

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A development cluster with a token listener on each node. Requests go to all nodes. */
-final class SpikeContender implements Contender {
+final class SpikeKvCluster implements KvCluster {
 
   static final String NAME = "SPIKE";
 
@@ -26,11 +26,11 @@ final class SpikeContender implements Contender {
   private static final Pattern TOKEN = Pattern.compile("export VAULT_TOKEN='(.*)'");
 
   private final HeldPorts ports;
-  private final OwnCluster cluster;
+  private final TemporaryCluster cluster;
   private final DevProcesses nodes;
   private final KvClient client;
 
-  private SpikeContender(HeldPorts ports, OwnCluster cluster, DevProcesses nodes, KvClient client) {
+  private SpikeKvCluster(HeldPorts ports, TemporaryCluster cluster, DevProcesses nodes, KvClient client) {
     this.ports = ports;
     this.cluster = cluster;
     this.nodes = nodes;
@@ -38,18 +38,18 @@ final class SpikeContender implements Contender {
   }
 
   /** Returns a stopped cluster. */
-  static SpikeContender create(int valueBytes) throws BenchException, IOException, InterruptedException {
+  static SpikeKvCluster create(int valueBytes) throws BenchException, IOException, InterruptedException {
     HeldPorts held = new HeldPorts();
     List<Integer> ports = held.next(NODES);
     List<String> variables = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
       variables.add("nexus-" + (i + 1) + ":SPIKE_NEXUS_VAULT_PORT=127.0.0.1:" + ports.get(i));
     }
-    OwnCluster cluster = OwnCluster.start(Bench.launcher(), Bench.workDirectory(), variables);
+    TemporaryCluster cluster = TemporaryCluster.start(Bench.launcher(), Bench.workDirectory(), variables);
     try {
       DevFile dev = cluster.dev().orElseThrow();
       KvClient client = new KvClient(ExternalTls.context(dev.bundle(), null, Map.of()), ports, token(dev), valueBytes);
-      SpikeContender created = new SpikeContender(held, cluster, new DevProcesses(dev), client);
+      SpikeKvCluster created = new SpikeKvCluster(held, cluster, new DevProcesses(dev), client);
       created.stop();
       return created;
     } catch (BenchException | IOException | InterruptedException | RuntimeException e) {
@@ -62,7 +62,7 @@ final class SpikeContender implements Contender {
   private static String token(DevFile dev) throws BenchException, IOException {
     ProcessBuilder command = new ProcessBuilder(Bench.launcher().toString(), "dev", "env", "--data",
         dev.bundle().resolveSibling("").toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
-    OwnCluster.separate(command.environment());
+    TemporaryCluster.isolateEnvironment(command.environment());
     try (InputStream output = command.start().getInputStream()) {
       Matcher token = TOKEN.matcher(new String(output.readAllBytes(), UTF_8));
       if (!token.find()) {
@@ -84,7 +84,7 @@ final class SpikeContender implements Contender {
 
   @Override
   public void start() throws BenchException, InterruptedException {
-    nodes.askAllNodes("start");
+    nodes.runOnAllNodes("start");
     try (SpikeClient spike = SpikeClient.open(cluster.settings())) {
       ClusterHealth.await(spike);
     }
@@ -97,7 +97,7 @@ final class SpikeContender implements Contender {
 
   @Override
   public void stop() throws BenchException, InterruptedException {
-    nodes.askAllNodes("stop");
+    nodes.runOnAllNodes("stop");
   }
 
   @Override

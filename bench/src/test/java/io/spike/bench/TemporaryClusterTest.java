@@ -13,7 +13,7 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class OwnClusterTest {
+class TemporaryClusterTest {
 
   private static final int INTERRUPTED = 130;
 
@@ -24,7 +24,7 @@ class OwnClusterTest {
     static void main(String[] arguments) throws InterruptedException {
       Path launcher = Path.of(arguments[0]);
       Thread benchmark = Thread.ofPlatform()
-          .start(new FutureTask<>(() -> OwnCluster.start(launcher, Path.of(arguments[1]))));
+          .start(new FutureTask<>(() -> TemporaryCluster.start(launcher, Path.of(arguments[1]))));
       while (!Files.exists(Path.of(launcher + ".started")) || benchmark.getState() != Thread.State.TIMED_WAITING) {
         if (benchmark.join(Duration.ofMillis(10))) {
           return;
@@ -54,7 +54,7 @@ class OwnClusterTest {
   void environmentKeepsJvmOptionsAndDropsClusterSettings() {
     Map<String, String> environment = new HashMap<>(Map.of("PATH", "/bin", "SPIKE_JVM_OPTIONS", "-XX:NewRatio=3",
         "SPIKE_ADDR", "https://elsewhere:8553", "SPIFFE_ENDPOINT_SOCKET", "unix:///elsewhere", "SPIKE_BUILD", "x"));
-    OwnCluster.separate(environment);
+    TemporaryCluster.isolateEnvironment(environment);
     assertThat(environment)
         .isEqualTo(Map.of("PATH", "/bin", "SPIKE_JVM_OPTIONS", "-XX:NewRatio=3", "SPIKE_BUILD", "never"));
   }

@@ -10,21 +10,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class CompilersTest {
+class JitCpuTimeTest {
 
   @Test
   void compilerTimeIsFractionOfProcessCpuTime() {
     assumeThat(Files.exists(Path.of("/proc/self/task"))).isTrue();
     ProcessHandle self = ProcessHandle.current();
-    Compilers nobody = Compilers.of(Stream.empty());
-    assertThat(Compilers.of(Stream.of(self)).since(nobody)).isPositive()
+    JitCpuTime none = JitCpuTime.of(Stream.empty());
+    assertThat(JitCpuTime.of(Stream.of(self)).since(none)).isPositive()
         .isLessThan(self.info().totalCpuDuration().orElseThrow());
-    assertThat(nobody.since(nobody)).isZero();
+    assertThat(none.since(none)).isZero();
   }
 
   @Test
   void exitedCompilerThreadDoesNotReduceTotal() {
-    Compilers before = new Compilers(Map.of("1", 500L, "2", 10L));
-    assertThat(new Compilers(Map.of("2", 40L, "3", 5L)).since(before)).isEqualTo(Duration.ofMillis(350));
+    JitCpuTime before = new JitCpuTime(Map.of("1", 500L, "2", 10L));
+    assertThat(new JitCpuTime(Map.of("2", 40L, "3", 5L)).since(before)).isEqualTo(Duration.ofMillis(350));
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
-class TurnsTest {
+class RunLoopTest {
 
   private static final Duration SHORT = Duration.ofMillis(50);
 
@@ -23,9 +23,9 @@ class TurnsTest {
     AtomicInteger calls = new AtomicInteger();
     Subject first = new Subject("a", "first", () -> pause(calls), Stream::empty, Path.of(""));
     Subject second = new Subject("b", "second", () -> pause(calls), Stream::empty, Path.of(""));
-    List<String> said = new ArrayList<>();
-    List<Series> series = Turns.run(List.of(first, second), 2, Duration.ZERO, SHORT, 3, 0, said::add);
-    assertThat(said).extracting(text -> text.substring(0, 1)).containsExactly("a", "b", "b", "a", "a", "b");
+    List<String> messages = new ArrayList<>();
+    List<Series> series = RunLoop.run(List.of(first, second), 2, Duration.ZERO, SHORT, 3, 0, messages::add);
+    assertThat(messages).extracting(text -> text.substring(0, 1)).containsExactly("a", "b", "b", "a", "a", "b");
     assertThat(series).extracting(Series::key).containsExactly("a", "b");
     assertThat(series).allSatisfy(some -> assertThat(some.rounds()).hasSize(3));
     assertThat(calls).hasPositiveValue();
@@ -33,20 +33,20 @@ class TurnsTest {
 
   @Test
   void subjectIsOpenOnlyWhileMeasured() throws Exception {
-    List<String> said = new ArrayList<>();
-    Subject guest = new Subject("a", "first", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""),
+    List<String> messages = new ArrayList<>();
+    Subject withSetup = new Subject("a", "first", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""),
         () -> {
-          said.add("opened");
-          return () -> said.add("closed");
+          messages.add("opened");
+          return () -> messages.add("closed");
         }, "");
     Subject other = new Subject("b", "second", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""));
-    Turns.run(List.of(guest, other), 1, Duration.ZERO, SHORT, 2, 0, text -> said.add(text.substring(0, 1)));
-    assertThat(said).containsExactly("a", "opened", "closed", "b", "b", "a", "opened", "closed");
+    RunLoop.run(List.of(withSetup, other), 1, Duration.ZERO, SHORT, 2, 0, text -> messages.add(text.substring(0, 1)));
+    assertThat(messages).containsExactly("a", "opened", "closed", "b", "b", "a", "opened", "closed");
   }
 
   @Test
   void medianIsMiddleRoundByRate() {
-    List<Round> rounds = Stream.of(200, 1000, 50).map(TurnsTest::round).toList();
+    List<Round> rounds = Stream.of(200, 1000, 50).map(RunLoopTest::round).toList();
     Series series = new Series("a", "a", rounds);
     assertThat(series.median()).isSameAs(rounds.getFirst());
     assertThat(series.lowest()).isEqualTo(50);

@@ -15,12 +15,12 @@ import java.util.concurrent.locks.LockSupport;
  * Background writers that record when each write was acknowledged. Each write goes to a new secret and is retried by
  * the client until its deadline. Thread-safe.
  */
-final class Puts implements AutoCloseable {
+final class BackgroundWriters implements AutoCloseable {
 
   /** Per secret. */
   static final int VALUE_BYTES = 256;
   /** Writes to wait for, so that each leader is under load. */
-  private static final int SOME = 100;
+  private static final int AWAITED_WRITES = 100;
 
   private final int number;
   private final Duration pause;
@@ -30,7 +30,7 @@ final class Puts implements AutoCloseable {
   private final Queue<Long> acknowledged = new ConcurrentLinkedQueue<>();
   private final AtomicLong count = new AtomicLong();
   private final Queue<String> errors = new ConcurrentLinkedQueue<>();
-  private volatile boolean resting = true;
+  private volatile boolean suspended = true;
   private volatile boolean stopping;
 
   /**
@@ -39,7 +39,7 @@ final class Puts implements AutoCloseable {
    * @param number of writers
    * @param pause after each write
    */
-  Puts(SpikeClient client, int number, Duration pause) {
+  BackgroundWriters(SpikeClient client, int number, Duration pause) {
     this.number = number;
     this.pause = pause;
     this.access = Access.by(() -> client);
@@ -50,7 +50,7 @@ final class Puts implements AutoCloseable {
     for (int i = 0; i < number; i++) {
       callers.execute(() -> {
         while (!stopping) {
-          if (!resting)
+          if (!suspended)
             put();
           LockSupport.parkNanos(pause.toNanos());
         }
@@ -60,18 +60,18 @@ final class Puts implements AutoCloseable {
 
   /** Resumes writing. */
   void resume() {
-    resting = false;
+    suspended = false;
   }
 
   /** Pauses writing after the in-flight writes finish. */
-  void rest() {
-    resting = true;
+  void suspend() {
+    suspended = true;
   }
 
   /** Waits for more acknowledged writes; throws on timeout. */
   void awaitMore() throws BenchException, InterruptedException {
     long before = count.get();
-    ClusterHealth.await("puts are acknowledged", () -> count.get() > before + SOME);
+    ClusterHealth.await("puts are acknowledged", () -> count.get() > before + AWAITED_WRITES);
   }
 
   private void put() {
@@ -95,7 +95,7 @@ final class Puts implements AutoCloseable {
   }
 
   /** Discards pauses before the latest acknowledgement. */
-  void forget() {
+  void resetPauses() {
     // Keep acknowledgements that arrive meanwhile.
     long now = System.nanoTime();
     Long last = null;
@@ -107,14 +107,14 @@ final class Puts implements AutoCloseable {
   }
 
   /** The longest gap between two acknowledgements. */
-  Duration longestPause() {
-    long longest = 0;
+  Duration maxPause() {
+    long max = 0;
     long last = Long.MAX_VALUE;
     for (long at : acknowledged.stream().mapToLong(Long::longValue).sorted().toArray()) {
-      longest = Math.max(longest, last == Long.MAX_VALUE ? 0 : at - last);
+      max = Math.max(max, last == Long.MAX_VALUE ? 0 : at - last);
       last = at;
     }
-    return Duration.ofNanos(longest);
+    return Duration.ofNanos(max);
   }
 
   /** Stops after the in-flight writes finish. */

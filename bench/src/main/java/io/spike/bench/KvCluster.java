@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.stream.Stream;
 
 /** A three-node key-value store that can be stopped and started, and keeps its data between starts. */
-interface Contender extends AutoCloseable {
+interface KvCluster extends AutoCloseable {
 
   /** Operations on numbered keys. Thread-safe. */
   interface Client {
@@ -14,7 +14,7 @@ interface Contender extends AutoCloseable {
     /** Throws unless the response holds the value. */
     void get(int key) throws IOException;
 
-    /** Like {@link #get}, with a full TLS handshake. Called only if the contender {@link Contender#supports} it. */
+    /** Like {@link #get}, with a full TLS handshake. Called only if the cluster {@link KvCluster#supports} it. */
     void getOverNewConnection(int key) throws IOException;
 
     /** Closes idle connections; later operations reconnect. */
@@ -34,7 +34,7 @@ interface Contender extends AutoCloseable {
   /** The client for the current start. */
   Client client();
 
-  /** Stops the nodes, so that their background work cannot slow down another contender. */
+  /** Stops the nodes, so that their background work cannot slow down another cluster. */
   void stop() throws BenchException, InterruptedException;
 
   Stream<ProcessHandle> processes();

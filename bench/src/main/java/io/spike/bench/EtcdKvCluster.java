@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Three etcd nodes, which neither encrypt, authorize nor audit. Puts and linearizable gets go to the leader over gRPC.
  * Requests are thread-safe.
  */
-final class EtcdContender implements Contender, Contender.Client {
+final class EtcdKvCluster implements KvCluster, KvCluster.Client {
 
   private static final String NAME = "etcd";
   /** Only our client needs JIT warm-up; etcd is native. */
@@ -29,7 +29,7 @@ final class EtcdContender implements Contender, Contender.Client {
   private final byte[] fixedValue;
   private volatile EtcdClient leader;
 
-  private EtcdContender(Path directory, Etcd etcd, EtcdClient leader, int valueBytes) {
+  private EtcdKvCluster(Path directory, Etcd etcd, EtcdClient leader, int valueBytes) {
     this.directory = directory;
     this.etcd = etcd;
     this.leader = leader;
@@ -42,7 +42,7 @@ final class EtcdContender implements Contender, Contender.Client {
    * @param parent of its data directory, on the same disk as our cluster
    * @param connections per node
    */
-  static EtcdContender create(Path parent, int valueBytes, int connections)
+  static EtcdKvCluster create(Path parent, int valueBytes, int connections)
       throws BenchException, InterruptedException {
     Path program = Etcd.program()
         .orElseThrow(() -> new BenchException("--etcd requires etcd on PATH (Debian package: etcd-server)"));
@@ -50,7 +50,7 @@ final class EtcdContender implements Contender, Contender.Client {
       Path directory = Files.createTempDirectory(parent, "etcd-");
       Etcd etcd = Etcd.start(program, directory, connections);
       try {
-        return new EtcdContender(directory, etcd, etcd.leader(), valueBytes);
+        return new EtcdKvCluster(directory, etcd, etcd.leader(), valueBytes);
       } catch (IOException | InterruptedException | RuntimeException e) {
         etcd.close();
         throw e;

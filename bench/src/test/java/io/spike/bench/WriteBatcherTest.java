@@ -15,50 +15,50 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-class CombinerTest {
+class WriteBatcherTest {
 
   private static final int WRITERS = 40;
-  private static final int UNDER_WAY = 2;
+  private static final int MAX_IN_FLIGHT = 2;
 
   @Test
   void queuedWritesShareOneBatchAndResult() throws Exception {
     Queue<Integer> writes = new ConcurrentLinkedQueue<>();
     Semaphore gate = new Semaphore(0);
-    try (Combiner combiner = new Combiner(joined -> {
+    try (WriteBatcher batcher = new WriteBatcher(joined -> {
       writes.add(joined.length);
       gate.acquireUninterruptibly();
       return joined.length == 1;
     }); ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-      List<Future<Boolean>> answers = new ArrayList<>();
-      for (int i = 0; i < UNDER_WAY; i++) {
-        answers.add(writers.submit(() -> combiner.write(new byte[1])));
+      List<Future<Boolean>> results = new ArrayList<>();
+      for (int i = 0; i < MAX_IN_FLIGHT; i++) {
+        results.add(writers.submit(() -> batcher.write(new byte[1])));
         int begun = i + 1;
         await(() -> writes.size() == begun);
       }
-      for (int i = UNDER_WAY; i < WRITERS; i++) {
-        answers.add(writers.submit(() -> combiner.write(new byte[1])));
+      for (int i = MAX_IN_FLIGHT; i < WRITERS; i++) {
+        results.add(writers.submit(() -> batcher.write(new byte[1])));
       }
-      await(() -> combiner.waiting() == WRITERS - UNDER_WAY);
+      await(() -> batcher.waiting() == WRITERS - MAX_IN_FLIGHT);
       gate.release(WRITERS);
       for (int i = 0; i < WRITERS; i++) {
-        assertThat(answers.get(i).get()).isEqualTo(i < UNDER_WAY);
+        assertThat(results.get(i).get()).isEqualTo(i < MAX_IN_FLIGHT);
       }
     }
-    assertThat(writes).containsExactly(1, 1, WRITERS - UNDER_WAY);
+    assertThat(writes).containsExactly(1, 1, WRITERS - MAX_IN_FLIGHT);
   }
 
   @Test
   void failedBatchFailsOnlyItsWriters() {
     AtomicInteger writes = new AtomicInteger();
-    try (Combiner combiner = new Combiner(_ -> {
-      if (writes.getAndIncrement() < UNDER_WAY)
+    try (WriteBatcher batcher = new WriteBatcher(_ -> {
+      if (writes.getAndIncrement() < MAX_IN_FLIGHT)
         throw new IllegalStateException("no leader");
       return true;
     })) {
-      for (int i = 0; i < UNDER_WAY; i++) {
-        assertThatThrownBy(() -> combiner.write(new byte[1])).hasMessageContaining("no leader");
+      for (int i = 0; i < MAX_IN_FLIGHT; i++) {
+        assertThatThrownBy(() -> batcher.write(new byte[1])).hasMessageContaining("no leader");
       }
-      assertThat(combiner.write(new byte[1])).isTrue();
+      assertThat(batcher.write(new byte[1])).isTrue();
     }
   }
 

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * A temporary cluster: {@code spike dev} as a child process in an empty directory. Both are removed afterwards, even if
  * the benchmark is interrupted.
  */
-final class OwnCluster implements Cluster {
+final class TemporaryCluster implements Cluster {
 
   private static final Duration START = Duration.ofMinutes(2);
   private static final Duration STOP = Duration.ofSeconds(90);
-  private static final Duration LOOK = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** In MiB; ample, so that GC pressure does not affect results. */
   private static final String HEAP = "1024";
@@ -40,7 +40,7 @@ final class OwnCluster implements Cluster {
   private final Thread atExit;
   private @Nullable Cluster connected;
 
-  private OwnCluster(Process dev, Path directory) {
+  private TemporaryCluster(Process dev, Path directory) {
     this.dev = dev;
     this.directory = directory;
     this.atExit = new Thread(this::removeAtExit, "stop-cluster");
@@ -53,12 +53,12 @@ final class OwnCluster implements Cluster {
    * @param launcher the {@code spike} command
    * @param parent of its data directory
    */
-  static OwnCluster start(Path launcher, Path parent) throws BenchException, InterruptedException {
+  static TemporaryCluster start(Path launcher, Path parent) throws BenchException, InterruptedException {
     return start(launcher, parent, List.of());
   }
 
   /** Like {@link #start(Path, Path)}, with more values for {@code spike dev --set}. */
-  static OwnCluster start(Path launcher, Path parent, List<String> variables)
+  static TemporaryCluster start(Path launcher, Path parent, List<String> variables)
       throws BenchException, InterruptedException {
     try {
       Path directory = Files.createTempDirectory(parent, "cluster-");
@@ -67,8 +67,8 @@ final class OwnCluster implements Cluster {
       ProcessBuilder builder = new ProcessBuilder(launcher.toString(), "dev", "--data", data.toString(), "--heap",
           HEAP, "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
       variables.forEach(variable -> builder.command().addAll(List.of("--set", variable)));
-      separate(builder.environment());
-      OwnCluster own = new OwnCluster(builder.redirectErrorStream(true).redirectOutput(log).start(), directory);
+      isolateEnvironment(builder.environment());
+      TemporaryCluster own = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(), directory);
       own.connect(data, log.toPath());
       return own;
     } catch (IOException e) {
@@ -77,7 +77,7 @@ final class OwnCluster implements Cluster {
   }
 
   /** Removes variables that belong to another cluster. */
-  static void separate(Map<String, String> environment) {
+  static void isolateEnvironment(Map<String, String> environment) {
     environment.keySet()
         .removeIf(name -> name.startsWith("SPIKE_") && !KEPT.contains(name) || name.startsWith("SPIFFE_"));
     environment.put("SPIKE_BUILD", "never");
@@ -98,7 +98,7 @@ final class OwnCluster implements Cluster {
   private DevFile awaitReady(Path file, Path log) throws BenchException, InterruptedException, IOException {
     long end = System.nanoTime() + START.toNanos();
     while (!Files.exists(file)) {
-      if (dev.waitFor(LOOK.toMillis(), TimeUnit.MILLISECONDS))
+      if (dev.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS))
         throw new BenchException("'spike dev' exited with status " + dev.exitValue() + ":\n" + Files.readString(log));
       if (System.nanoTime() > end)
         throw new BenchException(

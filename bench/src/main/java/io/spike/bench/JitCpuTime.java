@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** CPU ticks of each JIT compiler thread since it started, from Linux's {@code /proc}. */
-record Compilers(Map<String, Long> ticks) {
+record JitCpuTime(Map<String, Long> ticks) {
 
   /** Thread names are cut to 15 characters. */
   private static final String NAME = " CompilerThre)";
@@ -20,7 +20,7 @@ record Compilers(Map<String, Long> ticks) {
   private static final long MILLIS_PER_TICK = 10;
 
   /** The compiler time of these processes so far; empty if the system does not report it. */
-  static Compilers of(Stream<ProcessHandle> processes) {
+  static JitCpuTime of(Stream<ProcessHandle> processes) {
     Map<String, Long> ticks = new HashMap<>();
     processes.forEach(process -> {
       try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
@@ -29,7 +29,7 @@ record Compilers(Map<String, Long> ticks) {
         // Exited, or not Linux.
       }
     });
-    return new Compilers(ticks);
+    return new JitCpuTime(ticks);
   }
 
   private static void add(Path thread, Map<String, Long> ticks) {
@@ -46,7 +46,7 @@ record Compilers(Map<String, Long> ticks) {
   }
 
   /** The compiler time since {@code earlier}, excluding threads that have exited. */
-  Duration since(Compilers earlier) {
+  Duration since(JitCpuTime earlier) {
     return Duration.ofMillis(MILLIS_PER_TICK * ticks.entrySet().stream()
         .mapToLong(thread -> thread.getValue() - earlier.ticks.getOrDefault(thread.getKey(), 0L)).sum());
   }

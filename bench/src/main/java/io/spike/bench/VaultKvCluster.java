@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Three Vault or OpenBao nodes configured like a SPIKE cluster: Raft storage, TLS with a P-256 certificate, and an audit log.
  * Requests go to the active node, to which the others would forward them.
  */
-final class VaultContender implements Contender {
+final class VaultKvCluster implements KvCluster {
 
   static final String NAME = "Vault";
 
@@ -50,7 +50,7 @@ final class VaultContender implements Contender {
   private volatile @Nullable KvClient activeClient;
 
   /** @param directory an empty directory for data and logs; the caller removes it */
-  VaultContender(Path program, Path directory, int valueBytes) throws IOException {
+  VaultKvCluster(Path program, Path directory, int valueBytes) throws IOException {
     this.program = program;
     this.directory = directory;
     this.valueBytes = valueBytes;
@@ -99,7 +99,7 @@ final class VaultContender implements Contender {
         unseal(node);
       }
     }
-    activeClient = client(retried(this::active));
+    activeClient = client(retry(this::active));
   }
 
   @Override
@@ -143,7 +143,7 @@ final class VaultContender implements Contender {
       unseal(node);
     }
     // New nodes become voters after about ten seconds. Until then, writes would not wait for replication.
-    retried(() -> {
+    retry(() -> {
       String servers = call(0, "GET", "sys/storage/raft/configuration", "");
       if (Pattern.compile("\"voter\":true").matcher(servers).results().count() < NODES) {
         throw new IOException("not all nodes are voters");
@@ -172,7 +172,7 @@ final class VaultContender implements Contender {
   }
 
   private String put(int node, String path, String body) throws BenchException, InterruptedException {
-    return retried(() -> call(node, "PUT", path, body));
+    return retry(() -> call(node, "PUT", path, body));
   }
 
   private String call(int node, String method, String path, String body) throws IOException {
@@ -192,7 +192,7 @@ final class VaultContender implements Contender {
     T run() throws IOException;
   }
 
-  private <T> T retried(Attempt<T> attempt) throws BenchException, InterruptedException {
+  private <T> T retry(Attempt<T> attempt) throws BenchException, InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       try {

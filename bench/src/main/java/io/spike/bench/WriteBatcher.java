@@ -7,28 +7,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Combines concurrent writes into one batch. Thread-safe. */
-final class Combiner implements Baseline.Writer, AutoCloseable {
+final class WriteBatcher implements Baseline.Writer, AutoCloseable {
 
   private static final int MAX = 256;
   /** One batch in flight while the next fills. */
-  private static final int UNDER_WAY = 2;
+  private static final int MAX_IN_FLIGHT = 2;
 
-  private record Waiting(byte[] bytes, CompletableFuture<Boolean> answer) {}
+  private record Waiting(byte[] bytes, CompletableFuture<Boolean> result) {}
 
   private final BlockingQueue<Waiting> queue = new LinkedBlockingQueue<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  Combiner(Baseline.Writer to) {
-    for (int i = 0; i < UNDER_WAY; i++) {
+  WriteBatcher(Baseline.Writer to) {
+    for (int i = 0; i < MAX_IN_FLIGHT; i++) {
       threads.add(Thread.ofPlatform().daemon().name("combiner-" + i).start(() -> drain(to)));
     }
   }
 
   @Override
   public boolean write(byte[] bytes) {
-    Waiting mine = new Waiting(bytes, new CompletableFuture<>());
-    queue.add(mine);
-    return mine.answer.join();
+    Waiting pending = new Waiting(bytes, new CompletableFuture<>());
+    queue.add(pending);
+    return pending.result.join();
   }
 
   int waiting() {
@@ -41,9 +41,9 @@ final class Combiner implements Baseline.Writer, AutoCloseable {
         List<Waiting> batch = next();
         try {
           boolean acknowledged = to.write(joined(batch));
-          batch.forEach(waiting -> waiting.answer.complete(acknowledged));
+          batch.forEach(waiting -> waiting.result.complete(acknowledged));
         } catch (RuntimeException e) {
-          batch.forEach(waiting -> waiting.answer.completeExceptionally(e));
+          batch.forEach(waiting -> waiting.result.completeExceptionally(e));
         }
       }
     } catch (InterruptedException _) {
