@@ -16,9 +16,9 @@
     <dependency><groupId>io.spike</groupId><artifactId>spike-client</artifactId></dependency>
     <!-- Bare Ratis, to measure against; runtime libraries come with the distribution. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-raft</artifactId></dependency>
-    <!-- How the development cluster of a directory is found. -->
+    <!-- Finds and controls a development cluster. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-dev</artifactId></dependency>
-    <!-- What a route has judged, as one step among others. -->
+    <!-- The request pipeline, authorizer and audit trail, for the component benchmarks. -->
     <dependency><groupId>io.spike</groupId><artifactId>spike-nexus</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

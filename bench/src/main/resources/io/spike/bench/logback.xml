@@ -4,7 +4,7 @@
     <target>System.err</target>
     <encoder><pattern>%level %logger{0} %msg%n</pattern></encoder>
   </appender>
-  <!-- It says a lot when servers of its own go down. -->
+  <!-- Ratis logs many errors when the baseline servers stop. -->
   <logger name="org.apache.ratis" level="OFF"/>
   <root level="WARN"><appender-ref ref="err"/></root>
 </configuration>

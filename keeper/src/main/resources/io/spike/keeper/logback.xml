@@ -3,7 +3,7 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <include resource="io/spike/server/${SPIKE_SYSTEM_LOG_FORMAT:-text}-log.xml"/>
-  <!-- The line that says that the keeper listens, whatever the level. -->
+  <!-- Always log the line that reports that the Keeper is ready. -->
   <logger name="io.spike.keeper.KeeperMain" level="INFO"/>
   <logger name="io.spike" level="${SPIKE_SYSTEM_LOG_LEVEL:-INFO}"/>
   <root level="WARN">

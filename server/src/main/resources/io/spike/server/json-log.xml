@@ -1,4 +1,4 @@
-<!-- An object a line; mdc.request is the id of the request that the line is about, as in the audit trail. -->
+<!-- One JSON object per line; mdc.request is the request ID, as in the audit trail. -->
 <included>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
