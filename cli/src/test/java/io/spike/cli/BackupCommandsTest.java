@@ -49,7 +49,7 @@ class BackupCommandsTest {
         RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       apply(store, ClusterProposals.initialize(root, 2,
           List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), NODE));
-      store.unseal(key.duplicate());
+      store.unsealing().unseal(key.duplicate());
       apply(store, store.control().distributed(NODE, 1));
       while (!store.backups().possible()) {
         apply(store, store.control().featureLevel(NODE));

@@ -287,7 +287,7 @@ public final class NexusNode implements AutoCloseable {
 
   /** In lite mode only roles decide, as in SPIKE, which has no policies in that mode. */
   private Authorizer.PolicyLookup policies(NexusConfig config) {
-    return config.lite() ? (_, _, _) -> Optional.empty() : store::allowing;
+    return config.lite() ? (_, _, _) -> Optional.empty() : store.policies()::allowing;
   }
 
   /** Checked before Raft starts: a member that joins and then exits could cost the other nodes their leader. */

@@ -208,7 +208,7 @@ class CipherRotationIT {
     Writer writer = new Writer(store, node.raft()::submit, Instant::now);
     TenantRotations rotations = new TenantRotations(store, writer, Instant::now, Duration.ZERO, encryptions,
         "spiffe://spike.ist/spike/nexus/1");
-    Authorizer authorizer = new Authorizer(cluster.roles, store::allowing,
+    Authorizer authorizer = new Authorizer(cluster.roles, store.policies()::allowing,
         new OperatorGrants(store, reader, writer, Instant::now));
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.CIPHER_ENCRYPT,
         ReservedPaths.CIPHER);

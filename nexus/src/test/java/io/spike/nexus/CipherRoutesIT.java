@@ -243,7 +243,7 @@ class CipherRoutesIT {
     assertResponse(pilot.post(IMPORT, "{\"key\":\"AAAA\"}"), 400, errorPrefix + "api_bad_request\"}");
     assertResponse(pilot.post(IMPORT, "{}"), 400, errorPrefix + "api_bad_request\"}");
     assertResponse(pilot.post(IMPORT, "{\"tenant\":\"A\",\"key\":\"" + key + "\"}"), 400, errorPrefix + "api_bad_request\"}");
-    byte[] root = cluster.node(0).store().rootKey().copy();
+    byte[] root = cluster.node(0).store().keys().rootKey().copy();
     Answer rootKeyImport = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
     assertResponse(rootKeyImport, 400, errorPrefix + "api_bad_request\"}");
     assertThat(rootKeyImport.header("X-Spike-Message"))

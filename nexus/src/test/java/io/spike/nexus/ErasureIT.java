@@ -41,7 +41,7 @@ class ErasureIT {
       EventStore store = cluster.shown();
       byte[] destroyed = stored(store, "gone", 1);
       byte[] kept = stored(store, "gone", 2);
-      long sequence = store.secret(0, "gone").orElseThrow().version(1).orElseThrow().sequence();
+      long sequence = store.secrets().find(0, "gone").orElseThrow().version(1).orElseThrow().sequence();
       byte[] entry = store.log().stored(sequence).orElseThrow();
       assertThat(isIn(directory, destroyed)).isTrue();
       int stopped = cluster.follower();
@@ -138,7 +138,7 @@ class ErasureIT {
   }
 
   private static byte[] stored(EventStore store, String path, long version) {
-    Secret.Version found = store.secret(0, path).orElseThrow().version(version).orElseThrow();
+    Secret.Version found = store.secrets().find(0, path).orElseThrow().version(version).orElseThrow();
     return store.log().payload(found.sequence(), Part.VALUE).orElseThrow();
   }
 

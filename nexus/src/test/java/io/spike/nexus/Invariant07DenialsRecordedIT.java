@@ -31,7 +31,7 @@ class Invariant07DenialsRecordedIT {
     List<AuditEvent.AccessDenied> denials = new ArrayList<>();
     for (long at = sequence + 1; at <= store.state().sequence(); at++) {
       if (store.log().entry(at).map(Entry::event).orElseThrow() instanceof AuditEvent.AccessDenied denial
-          && store.descriptor(at).orElseThrow().actor().startsWith(actorPrefix)) {
+          && store.history().descriptor(at).orElseThrow().actor().startsWith(actorPrefix)) {
         denials.add(denial);
       }
     }
@@ -41,7 +41,7 @@ class Invariant07DenialsRecordedIT {
   private static List<OpenedDescriptor> descriptorsSince(EventStore store, long sequence, String actor) {
     return LongStream.rangeClosed(sequence + 1, store.state().sequence())
         .filter(at -> store.log().entry(at).map(Entry::event).orElseThrow() instanceof AuditEvent.AccessDenied)
-        .mapToObj(at -> store.descriptor(at).orElseThrow()).filter(descriptor -> descriptor.actor().equals(actor)).toList();
+        .mapToObj(at -> store.history().descriptor(at).orElseThrow()).filter(descriptor -> descriptor.actor().equals(actor)).toList();
   }
 
   @Test

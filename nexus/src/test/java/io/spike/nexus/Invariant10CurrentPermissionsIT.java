@@ -68,8 +68,8 @@ class Invariant10CurrentPermissionsIT {
   private static int create(NexusNode node, String name) throws Exception {
     Outcome.Accepted created = new Writer(node.store(), node.raft()::submit, Instant::now).write("create " + name,
         List.of(new TenantMutation.CreateTenant(name)), deadline(), _ -> new Writer.Authorized(0, ALICE));
-    node.store().await(created.sequence()).join();
-    return node.store().tenant(name).orElseThrow();
+    node.store().log().await(created.sequence()).join();
+    return node.store().tenants().number(name).orElseThrow();
   }
 
   private static Mutation mutation() {
@@ -88,7 +88,7 @@ class Invariant10CurrentPermissionsIT {
   }
 
   private static Header header(EventStore store, Outcome.Accepted accepted) {
-    store.await(accepted.sequence()).join();
+    store.log().await(accepted.sequence()).join();
     return store.log().entry(accepted.sequence()).orElseThrow().header();
   }
 
@@ -99,15 +99,15 @@ class Invariant10CurrentPermissionsIT {
     NexusNode node = node(cluster, leads);
     String name = "overtaken-" + leads;
     Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), deadline(), racingWithTenantCreation(node, name,
-        _ -> new Writer.Authorized(node.store().tenant(name).orElseThrow(), ALICE)));
-    int tenant = node.store().tenant(name).orElseThrow();
+        _ -> new Writer.Authorized(node.store().tenants().number(name).orElseThrow(), ALICE)));
+    int tenant = node.store().tenants().number(name).orElseThrow();
     assertThat(authorizedOn).hasSize(2);
     assertThat(authorizedOn.get(0).authorization(tenant)).isZero();
     assertThat(authorizedOn.get(1).authorization(tenant)).isPositive();
     Header header = header(node.store(), accepted);
     assertThat(header.tenantAuthorization()).isEqualTo(authorizedOn.get(1).authorization(tenant));
     assertThat(header.validUntil()).as("the same request").isGreaterThan(header.logTime());
-    assertThat(node.store().secret(tenant, PATH).orElseThrow().highest()).isEqualTo(1);
+    assertThat(node.store().secrets().find(tenant, PATH).orElseThrow().highest()).isEqualTo(1);
   }
 
   @ParameterizedTest
@@ -143,8 +143,8 @@ class Invariant10CurrentPermissionsIT {
   private static void assertNothingWritten(TestCluster cluster, String name) throws Exception {
     NexusNode leader = cluster.node(cluster.leader());
     reader(leader).confirm(deadline());
-    int tenant = leader.store().tenant(name).orElseThrow();
-    assertThat(leader.store().secret(tenant, PATH)).isEmpty();
+    int tenant = leader.store().tenants().number(name).orElseThrow();
+    assertThat(leader.store().secrets().find(tenant, PATH)).isEmpty();
   }
 
   private static Reader reader(NexusNode node) {
@@ -158,7 +158,7 @@ class Invariant10CurrentPermissionsIT {
     NexusNode node = node(cluster, leads);
     String name = "read-" + leads;
     LogState readOn = readWhileCreatingTenant(node, cluster, "tenants/" + name + "/" + PATH, name);
-    int tenant = node.store().tenant(name).orElseThrow();
+    int tenant = node.store().tenants().number(name).orElseThrow();
     assertThat(authorizedOn.getFirst().authorization(tenant)).as("the result under the old permissions is discarded")
         .isZero();
     assertThat(readOn.authorization(tenant)).isPositive();
@@ -168,7 +168,7 @@ class Invariant10CurrentPermissionsIT {
   @ValueSource(strings = {PATH, "tenants/somebody-else/" + PATH})
   void readIgnoresPermissionChangeInOtherTenant(String path, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, true);
-    if (node.store().tenant("somebody-else").isEmpty()) {
+    if (node.store().tenants().number("somebody-else").isEmpty()) {
       create(node, "somebody-else");
     }
     LogState readOn = readWhileCreatingTenant(node, cluster, path, "beside-" + path.length());
@@ -233,7 +233,7 @@ class Invariant10CurrentPermissionsIT {
     assertThat(statuses).hasSize(12).containsOnly(200);
     NexusNode node = node(cluster, true);
     reader(node).confirm(deadline());
-    int tenant = node.store().tenant(name).orElseThrow();
+    int tenant = node.store().tenants().number(name).orElseThrow();
     long inForce = node.store().state().authorization(tenant);
     long newest = node.store().state().sequence();
     int found = 0;

@@ -74,7 +74,7 @@ class JournalTaskIT {
       EventStore store = cluster.shown();
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets",
           "{\"path\":\"tenants/acme/a\",\"values\":{}}").status()).isEqualTo(200);
-      int acme = store.tenant("acme").orElseThrow();
+      int acme = store.tenants().number("acme").orElseThrow();
       Writer writer = new Writer(store, (proposal, deadline) -> refuseNext.getAndSet(false)
           ? CompletableFuture.completedFuture(
               new Outcome.Refused(new Refusal.Malformed(), store.state().sequence(), store.state().logTime()).encode())

@@ -51,7 +51,7 @@ final class KvCaller {
           afterLookup.run();
           return Instant.now();
         }), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
-    authorizer = new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant);
+    authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing, node.store().tenants()::number);
   }
 
   SecretService secrets() {

@@ -51,7 +51,7 @@ class NewSecretPathsIT {
     });
     assertThat(post(WRITE, path, ",'patch':true,'values':{'k':'1'}").status()).isEqualTo(404);
     assertThat(post("/v1/secrets/details", path, "").status()).isEqualTo(404);
-    assertThat(cluster.node(cluster.leader()).store().tenant("padded")).isEmpty();
+    assertThat(cluster.node(cluster.leader()).store().tenants().number("padded")).isEmpty();
   }
 
   @ParameterizedTest

@@ -58,7 +58,7 @@ class PruningIT {
     assertThat(client.post(SECRETS + "?action=get", "{\"path\":\"tenants/acme/db\",\"version\":2}").status())
         .isEqualTo(200);
     EventStore store = cluster.node(cluster.leader()).store();
-    int acme = store.tenant("acme").orElseThrow();
+    int acme = store.tenants().number("acme").orElseThrow();
     TestCluster.await("the read is in the log", () -> recorded(store, acme, after).isPresent());
     return recorded(store, acme, after).getAsLong();
   }
@@ -75,7 +75,7 @@ class PruningIT {
     assertThat(response.status()).isEqualTo(200);
     String position = response.header("X-Spike-Position");
     long sequence = Long.parseLong(position.substring(position.indexOf('.') + 1));
-    cluster.node(cluster.leader()).store().await(sequence).get();
+    cluster.node(cluster.leader()).store().log().await(sequence).get();
     return sequence;
   }
 }

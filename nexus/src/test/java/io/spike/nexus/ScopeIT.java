@@ -200,7 +200,7 @@ class ScopeIT {
               + "\"permissions\":[\"read\"]}"));
       denied(nobody.post(POLICIES + "?action=list", "{}"));
       denied(nobody.post(SECRETS + "?action=list", "{}"));
-      assertThat(cluster.node(cluster.leader()).store().tenant(name)).isEmpty();
+      assertThat(cluster.node(cluster.leader()).store().tenants().number(name)).isEmpty();
     }
   }
 

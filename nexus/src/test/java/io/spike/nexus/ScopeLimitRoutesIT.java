@@ -116,10 +116,10 @@ class ScopeLimitRoutesIT {
     RawHttps pilot = cluster.client(follower, TestCluster.SUPERUSER);
     assertThat(put(pilot, "beside/x").status()).isEqualTo(200);
     assertThat(put(pilot, "alone/team-a/x").status()).isEqualTo(200);
-    int beside = node.store().tenant("beside").orElseThrow();
+    int beside = node.store().tenants().number("beside").orElseThrow();
     Writer writer = new Writer(node.store(), node.raft()::submit, Instant::now);
     for (int i = 0; i < 20; i++) {
-      node.store().await(writer.write("part " + i, List.of(Mutation.of("part-" + i,
+      node.store().log().await(writer.write("part " + i, List.of(Mutation.of("part-" + i,
           new ScopeLimited(ScopeLimited.AT_PATH, TenantSettings.of(TenantSetting.MAX_SECRETS, 1)))),
           Instant.now().plus(TestCluster.TIMEOUT),
           _ -> new Writer.Authorized(beside, new Caller(TestCluster.SUPERUSER, "superuser", ""))).sequence()).join();

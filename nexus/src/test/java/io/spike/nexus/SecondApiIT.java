@@ -78,7 +78,7 @@ class SecondApiIT {
         new MetadataReader(node.store(), Instant::now), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
     KvApi kv = new KvApi(secrets, Map.of("s.1", SpiffeId.parse(TestCluster.SUPERUSER)));
     Router router = new Router(List.of(kv, node.spike()), kv::authenticate,
-        new Authorizer(cluster.roles, node.store()::allowing, node.store()::tenant),
+        new Authorizer(cluster.roles, node.store().policies()::allowing, node.store().tenants()::number),
         new Audit((denial, _, _) -> denied.add(denial.access().resource()), _ -> {}),
         line -> auditListener.accept(line), node.state(),
         reader::confirm);

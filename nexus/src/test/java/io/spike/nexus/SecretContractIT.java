@@ -530,11 +530,11 @@ class SecretContractIT {
 
   private void writeMetadataRecord(Secret secret, byte[] content) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
-    int tenant = node.store().tenant(secret.tenant).orElseThrow();
+    int tenant = node.store().tenants().number(secret.tenant).orElseThrow();
     String name = MetadataFields.name(secret.name);
     new Writer(node.store(), node.raft()::submit, Instant::now).write(
         new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(Operation.SECRET_PUT, secret.path), tenant,
-        Mutation.of(name, new MetadataCommand.WriteNote(node.store().notes().sequence(tenant, name)), content));
+        Mutation.of(name, new MetadataCommand.WriteNote(node.store().metadata().sequence(tenant, name)), content));
   }
 
   @Test

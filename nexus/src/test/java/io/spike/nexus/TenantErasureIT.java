@@ -85,7 +85,7 @@ class TenantErasureIT {
       put(pilot, "tenants/gone/b");
       put(pilot, "tenants/kept/a");
       EventStore store = cluster.node(cluster.leader()).store();
-      List<byte[]> gone = traces(store, store.tenant("gone").orElseThrow());
+      List<byte[]> gone = traces(store, store.tenants().number("gone").orElseThrow());
       assertThat(gone).hasSizeGreaterThan(6);
       assertThat(countInFiles(gone)).isEqualTo(gone.size());
       for (String node : List.of("nexus-1", "nexus-2", "nexus-3")) {
@@ -95,7 +95,7 @@ class TenantErasureIT {
         });
       }
 
-      List<byte[]> kept = traces(store, store.tenant("kept").orElseThrow());
+      List<byte[]> kept = traces(store, store.tenants().number("kept").orElseThrow());
 
       assertThat(pilot.post(TENANTS + "?action=erase", "{\"name\":\"gone\",\"confirm\":\"kept\"}").status())
           .isEqualTo(400);

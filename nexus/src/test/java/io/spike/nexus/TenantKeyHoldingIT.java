@@ -120,7 +120,7 @@ class TenantKeyHoldingIT {
     TestCluster.await("all nodes have the holders' key", () -> {
       for (int i = 0; i < 3; i++) {
         EventStore store = cluster.node(i).store();
-        if (!store.isUnsealed() || store.state().tenants().values().stream().noneMatch(Tenant::isHeld)
+        if (!store.unsealing().isUnsealed() || store.state().tenants().values().stream().noneMatch(Tenant::isHeld)
             || !store.tenantHolders().lacking().isEmpty()) {
           return false;
         }
@@ -199,7 +199,7 @@ class TenantKeyHoldingIT {
       awaitKeyEverywhere(cluster);
 
       RawHttps workload = cluster.client(2, TestCluster.STRANGER);
-      cluster.node(2).store().seal();
+      cluster.node(2).store().unsealing().seal();
       Set<String> responses = new TreeSet<>();
       TestCluster.await("the node has all keys again", () -> {
         try {

@@ -211,9 +211,9 @@ class TenantMoveIT {
 
     importChunks(to, export(from, "newer", line(to, "/v1/tenants/import-key")), "", false);
     EventStore store = targetCluster.node(0).store();
-    int tenant = store.tenant("newer").orElseThrow();
-    TestCluster.await("the metadata is applied", () -> store.notes().sequence(tenant, MetadataFields.name("db")) != 0);
-    byte[] moved = store.notes().find(tenant, MetadataFields.name("db")).orElseThrow().text();
+    int tenant = store.tenants().number("newer").orElseThrow();
+    TestCluster.await("the metadata is applied", () -> store.metadata().sequence(tenant, MetadataFields.name("db")) != 0);
+    byte[] moved = store.metadata().find(tenant, MetadataFields.name("db")).orElseThrow().text();
     assertThat(moved).endsWith(unknown);
     assertThat(MetadataFields.decode(moved).maxVersions()).isEqualTo(3);
   }
@@ -267,8 +267,8 @@ class TenantMoveIT {
     }
     EventStore target = targetCluster.node(0).store();
     TestCluster.await("the retention is applied",
-        () -> target.log().retention(target.tenant("retained").orElseThrow()).answers() == 30);
-    assertThat(target.log().retention(target.tenant("retained").orElseThrow()).denials()).isEqualTo(90);
+        () -> target.log().retention(target.tenants().number("retained").orElseThrow()).answers() == 30);
+    assertThat(target.log().retention(target.tenants().number("retained").orElseThrow()).denials()).isEqualTo(90);
 
     // The other way round, so that the shared cluster gets no tenant with a held key.
     try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
@@ -322,7 +322,7 @@ class TenantMoveIT {
       assertThat(losses(importChunks(to, export(from, "old", line(to, "/v1/tenants/import-key")), "", false)))
           .containsExactly("audit retention");
       EventStore store = destination.node(0).store();
-      assertThat(store.log().retention(store.tenant("old").orElseThrow()).answers()).isZero();
+      assertThat(store.log().retention(store.tenants().number("old").orElseThrow()).answers()).isZero();
     }
   }
 

@@ -9,7 +9,7 @@ import io.spike.api.TenantDetails;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,12 +177,12 @@ class TenantRoutesIT {
     long at = cluster.node(cluster.leader()).store().state().sequence();
     for (int i = 0; i < 3; i++) {
       EventStore store = cluster.node(i).store();
-      store.await(at).get();
-      int number = store.tenant("locked").orElseThrow();
-      assertThatThrownBy(() -> store.secret(number, "db")).isInstanceOf(SealedException.class);
-      assertThatThrownBy(() -> store.cipherKeys(number)).isInstanceOf(SealedException.class);
-      assertThat(store.paths("tenants/locked/", store.state())).isEmpty();
-      assertThat(store.paths("tenants/open/", store.state())).hasSize(1);
+      store.log().await(at).get();
+      int number = store.tenants().number("locked").orElseThrow();
+      assertThatThrownBy(() -> store.secrets().find(number, "db")).isInstanceOf(SealedException.class);
+      assertThatThrownBy(() -> store.keys().cipherKeys(number)).isInstanceOf(SealedException.class);
+      assertThat(store.secrets().paths("tenants/locked/", store.state())).isEmpty();
+      assertThat(store.secrets().paths("tenants/open/", store.state())).hasSize(1);
     }
     Answer refused = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}");
     assertThat(refused.status()).isEqualTo(423);

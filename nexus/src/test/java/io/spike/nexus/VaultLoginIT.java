@@ -77,7 +77,7 @@ class VaultLoginIT {
     assertThat(gone.body())
         .isEqualTo("{\"errors\":[\"2 errors occurred:\\n\\t* permission denied\\n\\t* invalid token\\n\\n\"]}");
     assertThat(call(other, "PUT", "auth/token/renew-self", "", "X-Vault-Token", token).statusCode()).isEqualTo(403);
-    assertThat(cluster.shown().notes().find(0, "token/" + token)).as("only its hash is kept").isEmpty();
+    assertThat(cluster.shown().metadata().find(0, "token/" + token)).as("only its hash is kept").isEmpty();
     char last = token.charAt(token.length() - 1);
     for (String spelling : List.of(token + "=", token.substring(0, token.length() - 1) + (char) (last + 1))) {
       assertThat(bytes(spelling)).as("decodes to the same token").isEqualTo(bytes(token));

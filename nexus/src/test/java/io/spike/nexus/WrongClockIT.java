@@ -34,7 +34,7 @@ class WrongClockIT {
     write(node, Duration.ZERO, "before/" + hours + leads, new AtomicInteger());
     AtomicInteger attempts = new AtomicInteger();
     Outcome.Accepted accepted = write(node, Duration.ofHours(hours), "off/" + hours + leads, attempts);
-    node.store().await(accepted.sequence()).join();
+    node.store().log().await(accepted.sequence()).join();
     Header header = node.store().log().entry(accepted.sequence()).orElseThrow().header();
     assertThat(attempts).hasValue(1);
     assertThat(header.validUntil() - header.logTime()).isBetween(0L, TEN_MINUTES);

@@ -1,12 +1,12 @@
 package io.spike.store;
 
-import io.spike.store.tenant.Tenant;
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Hpke;
 import io.spike.store.crypto.Labels;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.entry.Entry;
@@ -16,6 +16,7 @@ import io.spike.store.node.NodeErasure;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.ControlEncrypter;
+import io.spike.store.tenant.Tenant;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

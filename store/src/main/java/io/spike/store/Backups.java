@@ -6,6 +6,7 @@ import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Ed25519;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.files.DamagedException;
@@ -105,8 +106,8 @@ public final class Backups {
       if (!Arrays.equals(replayed.root(), state.root())) {
         throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
-      boolean opens = state.initialized().sealed() || trial.unseal(unsealed.get().keys().root().key().duplicate());
-      if (!opens || trial.skipped() > unsealed.get().skipped().count()) {
+      boolean opens = state.initialized().sealed() || trial.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
+      if (!opens || trial.unsealing().skippedEntries() > unsealed.get().skipped().count()) {
         throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);
       }
       return backup;

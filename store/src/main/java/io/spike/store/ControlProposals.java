@@ -8,6 +8,7 @@ import io.spike.store.checkpoint.StateRootHead;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.RootKeys;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.entry.KeySource;

@@ -2,6 +2,7 @@ package io.spike.store;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.codec.ProposalReader;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.entry.Subject;
 import io.spike.store.entry.Use;
@@ -11,8 +12,8 @@ import io.spike.store.log.UsePreview;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.projection.MetadataUse;
 import io.spike.store.projection.Unsealed;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;

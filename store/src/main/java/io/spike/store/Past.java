@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import io.spike.store.log.LogStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
 import io.spike.store.policy.Permission;
@@ -11,17 +12,19 @@ import java.util.Optional;
 
 /**
  * A read-only view of the store as of one entry. Thread-safe, and valid while the store is unsealed. Entries are
- * immutable, so results never change, except that a value may have been removed since ({@link EventStore#value}).
+ * immutable, so results never change, except that a value may have been removed since ({@link StoredSecrets#value}).
  */
 public final class Past {
 
-  private final EventStore store;
+  private final LogStore log;
+  private final StoredTenants tenants;
   private final StoredSecrets secrets;
   private final StoredPolicies policies;
   private final long sequence;
 
-  Past(EventStore store, StoredSecrets secrets, StoredPolicies policies, long sequence) {
-    this.store = store;
+  Past(LogStore log, StoredTenants tenants, StoredSecrets secrets, StoredPolicies policies, long sequence) {
+    this.log = log;
+    this.tenants = tenants;
     this.secrets = secrets;
     this.policies = policies;
     this.sequence = sequence;
@@ -34,7 +37,7 @@ public final class Past {
 
   /** The number of a tenant by name, "" for the system tenant; empty when it did not exist. */
   public Optional<Integer> tenant(String name) {
-    return store.tenant(name).map(number -> store.state().tenants().get(number))
+    return tenants.number(name).map(number -> log.state().tenants().get(number))
         .filter(tenant -> tenant.named() <= sequence).map(Tenant::number);
   }
 
@@ -52,7 +55,7 @@ public final class Past {
   }
 
   private Optional<SecretPast> past(int tenant, String path) {
-    return secrets.secret(tenant, path).flatMap(head -> SecretPast.of(head, sequence, store.log()::requireEntry));
+    return secrets.find(tenant, path).flatMap(head -> SecretPast.of(head, sequence, log::requireEntry));
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.spike.store;
 
-import io.spike.store.tenant.Tenant;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
@@ -12,11 +12,12 @@ import io.spike.store.log.LogStore;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
-import io.spike.store.secret.Secret.Version;
 import io.spike.store.secret.Secret;
+import io.spike.store.secret.Secret.Version;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.secret.SecretEvent;
 import io.spike.store.secret.VersionEntries;
+import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

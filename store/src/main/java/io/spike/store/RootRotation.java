@@ -5,6 +5,7 @@ import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.ClusterProposals;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.UnopenableException;

@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Subject;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.log.LogStore;

@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -9,13 +10,13 @@ import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Explanation;
-import io.spike.store.policy.RevokedPermission;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.Policy;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.policy.PolicyHistory;
 import io.spike.store.policy.PolicyPast;
 import io.spike.store.policy.PolicySet;
+import io.spike.store.policy.RevokedPermission;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.tenant.SettingPast;
 import io.spike.store.tenant.TenantEvent;
@@ -33,7 +34,7 @@ import java.util.function.Predicate;
  * Reads and evaluates current and past policies. Thread-safe; throws {@link SealedException} while sealed, or if it
  * needs the policies of a tenant whose keys this node does not have yet.
  */
-final class StoredPolicies {
+public final class StoredPolicies {
 
   private static final int SYSTEM = 0;
 
@@ -45,7 +46,13 @@ final class StoredPolicies {
     this.unsealing = unsealing;
   }
 
-  Optional<ActivePolicy> allowing(String caller, String path, Permission wanted) {
+  /**
+   * The active policy that grants the permission; empty if none does.
+   *
+   * @param caller SPIFFE ID
+   * @param path SPIKE path as the caller sent it, valid or not
+   */
+  public Optional<ActivePolicy> allowing(String caller, String path, Permission wanted) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
     return open.ofTenant(tenant, () -> isClosed(tenant)
@@ -59,8 +66,16 @@ final class StoredPolicies {
         .filter(record -> record.settings().is(TenantSetting.CLOSED_TO_OPERATOR)).isPresent();
   }
 
-  /** As {@link EventStore#hasPermissionsOf(LogState, String)}. */
-  boolean areThoseOf(LogState view, String path) {
+  /** Whether no permission has changed since {@code view}; see {@link LogStore#hasPermissionsOf(LogState)}. */
+  public boolean isUnchangedSince(LogState view) {
+    return log.hasPermissionsOf(view);
+  }
+
+  /**
+   * Checks only the permissions that {@link #allowing} uses for {@code path}: those of the system tenant and of the
+   * path's tenant. A change in another tenant therefore does not force a read to be retried.
+   */
+  public boolean isUnchangedSince(LogState view, String path) {
     if (log.hasPermissionsOf(view)) {
       return true;
     }
@@ -76,12 +91,14 @@ final class StoredPolicies {
     return TenantPath.find(path).flatMap(place -> open.tenants().number(place.tenant())).orElse(SYSTEM);
   }
 
-  PolicySet of(int tenant) {
+  /** A tenant's active policies. */
+  public PolicySet of(int tenant) {
     Unsealed open = unsealing.open();
     return open.ofTenant(tenant, () -> open.policies().of(tenant));
   }
 
-  Explanation explain(String caller, String path, Permission wanted) {
+  /** Explains why the active policies allow or deny a request, with the decision that {@link #allowing} makes. */
+  public Explanation explain(String caller, String path, Permission wanted) {
     int tenant = tenantOf(unsealing.open(), path);
     return Explanation.of(deciding(tenant, isClosed(tenant), this::of), caller, path, wanted);
   }
@@ -107,7 +124,13 @@ final class StoredPolicies {
         .filter(closed -> closed.value() == 1).map(SettingPast::since).orElse(0L);
   }
 
-  boolean allowsWithin(String caller, String place, Permission wanted) {
+  /**
+   * Whether any active policy grants the permission at or below {@code place}, a secret or folder path. Also true if
+   * that cannot be determined.
+   *
+   * @param place as sent, valid or not; empty for everywhere
+   */
+  public boolean allowsWithin(String caller, String place, Permission wanted) {
     Unsealed open = unsealing.open();
     // The location may be a whole tenant, which is not a valid secret path.
     String inner = place + "/any";
@@ -130,7 +153,11 @@ final class StoredPolicies {
     return false;
   }
 
-  Optional<PolicySet> endedBy(Entry entry) {
+  /**
+   * The policies whose grants {@code entry} ended: the version that it superseded or deleted, or all of the system
+   * tenant's if it closed a tenant to them. Empty if it ended nothing or the ended version is no longer stored.
+   */
+  public Optional<PolicySet> endedBy(Entry entry) {
     return switch (entry.event()) {
       case PolicyEvent _ -> versionBefore(entry.header());
       // Closing a tenant to operators ends what the system tenant's policies grant in it.
@@ -153,7 +180,11 @@ final class StoredPolicies {
                 .map(policy -> PolicySet.of(name, List.of(policy)))));
   }
 
-  Optional<RevokedPermission> lost(String caller, String path, Permission wanted, long sequence) {
+  /**
+   * The latest change up to {@code sequence} that revoked a policy's grant of this permission; empty if no policy ever
+   * granted it. Another policy may still grant it.
+   */
+  public Optional<RevokedPermission> lastRevocation(String caller, String path, Permission wanted, long sequence) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
     return open.ofTenant(tenant, () -> {
@@ -216,14 +247,23 @@ final class StoredPolicies {
         .flatMap(past -> open.policies().read(past.text(), past.created()));
   }
 
-  Optional<ActivePolicy> version(int tenant, String name, long version, long sequence) {
+  /**
+   * One version of a policy, active or not; empty if it had not been written by {@code sequence}. For explanations
+   * only, never for authorization.
+   */
+  public Optional<ActivePolicy> version(int tenant, String name, long version, long sequence) {
     Unsealed open = unsealing.open();
     return open.ofTenant(tenant, () -> head(open, tenant, name)
         .flatMap(head -> PolicyPast.version(head, version, sequence, log::requireEntry))
         .flatMap(past -> open.policies().read(past.text(), past.created())));
   }
 
-  Optional<PolicyHistory> history(int tenant, String name, long from, int limit) {
+  /**
+   * One page of a policy's history, newest first; see {@link PolicyHistory#of}.
+   *
+   * @return empty if no policy of that name was ever written, or {@code from} is not one of its entries
+   */
+  public Optional<PolicyHistory> history(int tenant, String name, long from, int limit) {
     return head(unsealing.open(), tenant, name)
         .flatMap(head -> PolicyHistory.of(head, from, limit, log::requireEntry));
   }

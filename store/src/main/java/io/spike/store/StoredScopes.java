@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.PartInfo;

@@ -1,10 +1,12 @@
 package io.spike.store;
 
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.Subject;
+import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.KnownPaths;
 import io.spike.store.projection.Unsealed;
@@ -18,7 +20,7 @@ import java.util.function.Predicate;
  * Reads the current state, values and paths of secrets. Thread-safe; throws {@link SealedException} while sealed, and
  * for a tenant whose keys this node does not have yet. Listings that span tenants omit such a tenant.
  */
-final class StoredSecrets {
+public final class StoredSecrets {
 
   private final LogStore log;
   private final Unsealing unsealing;
@@ -28,15 +30,18 @@ final class StoredSecrets {
     this.unsealing = unsealing;
   }
 
-  Optional<Secret> secret(int tenant, String path) {
+  /** A secret's state; empty when nothing was ever written there. */
+  public Optional<Secret> find(int tenant, String path) {
     return log.secret(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.SECRET, path));
   }
 
-  boolean isImported(Secret.Version version) {
+  /** Whether a version came from another deployment instead of being written here. */
+  public boolean isImported(Secret.Version version) {
     return log.requireEntry(version.sequence()).header().kind() == EntryKind.SECRET_IMPORTED;
   }
 
-  Optional<byte[]> value(Secret.Version version) {
+  /** A version's value as JSON text (null or an object), which the caller wipes; empty if it was removed. */
+  public Optional<byte[]> value(Secret.Version version) {
     Unsealed open = unsealing.open();
     Header header = log.requireEntry(version.sequence()).header();
     return log.payload(version.sequence(), Part.VALUE).map(stored -> {
@@ -52,6 +57,11 @@ final class StoredSecrets {
     });
   }
 
+  /** SPIKE paths that begin with {@code prefix}, sorted as strings, as of {@code view}. */
+  public List<String> paths(String prefix, LogState view) {
+    return paths(prefix, view.sequence());
+  }
+
   /**
    * SPIKE paths that begin with {@code prefix}, sorted as strings, of secrets whose first entry is at or before {@code
    * upTo}.
@@ -60,11 +70,23 @@ final class StoredSecrets {
     return names(prefix, secrets -> secrets.find(prefix, upTo));
   }
 
+  /**
+   * The first SPIKE path, as of {@code view}, that begins with {@code prefix} and does not sort before {@code from}.
+   * Does not scan the other secrets.
+   */
+  public Optional<String> firstPath(String prefix, String from, LogState view) {
+    return firstPath(prefix, from, view.sequence());
+  }
+
   Optional<String> firstPath(String prefix, String from, long upTo) {
     return names(prefix, secrets -> secrets.first(prefix, from, upTo));
   }
 
-  boolean anyPath(String prefix, Predicate<String> condition) {
+  /**
+   * Whether {@code condition} holds for any SPIKE path that begins with {@code prefix}. Tests paths in order and stops
+   * at the first match.
+   */
+  public boolean anyPath(String prefix, Predicate<String> condition) {
     return names(prefix, secrets -> secrets.anyMatch(prefix, condition));
   }
 

@@ -1,5 +1,6 @@
 package io.spike.store;
 
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.Unsealed;

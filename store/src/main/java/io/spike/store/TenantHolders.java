@@ -1,10 +1,11 @@
 package io.spike.store;
 
 import io.spike.store.cluster.Cluster;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.HoldersKey;
 import io.spike.store.crypto.KeyWrapping;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.log.LogState;

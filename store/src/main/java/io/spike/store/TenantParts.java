@@ -10,6 +10,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.crypto.Hpke;
 import io.spike.store.crypto.Labels;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.log.LogPosition;

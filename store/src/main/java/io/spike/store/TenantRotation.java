@@ -1,6 +1,7 @@
 package io.spike.store;
 
 import io.spike.store.crypto.Payload;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.crypto.WrappedKey;
@@ -12,10 +13,10 @@ import io.spike.store.log.LogStore;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.ControlEncrypter;
-import io.spike.store.tenant.TenantKeyDecider;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantKeyDecider;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

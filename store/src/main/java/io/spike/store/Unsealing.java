@@ -5,6 +5,7 @@ import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.RootEpoch;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.RootKeys;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.UnopenableException;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Manages keys and the state that depends on them, from unseal to seal. They are decrypted with the root key while the
  * log keeps applying, then kept current on the apply thread. Thread-safe.
  */
-final class Unsealing implements LogStore.Follower {
+public final class Unsealing implements LogStore.Follower {
 
   private static final Logger LOG = LoggerFactory.getLogger(Unsealing.class);
   private static final int SYSTEM = 0;
@@ -41,6 +42,17 @@ final class Unsealing implements LogStore.Follower {
 
   Unsealing(LogStore log) {
     this.log = log;
+  }
+
+  /** Whether keys are in memory and names are known. */
+  public boolean isUnsealed() {
+    return unsealed != null;
+  }
+
+  /** Number of entries that this node skips because it cannot decrypt them: at most 1000, 0 while sealed. */
+  public int skippedEntries() {
+    Unsealed open = unsealed;
+    return open == null ? 0 : open.skipped().count();
   }
 
   /** The in-memory state of an unsealed node; null while sealed. */
@@ -68,7 +80,15 @@ final class Unsealing implements LogStore.Follower {
         .orElseThrow(() -> new SealedException("the keys of tenant " + tenant + " are not loaded"));
   }
 
-  synchronized boolean unseal(SecretBytes rootKey) {
+  /**
+   * Decrypts all keys and loads all names while the log keeps applying. Does nothing if already unsealed.
+   *
+   * @param rootKey ownership passes to the store, which closes it if it is wrong
+   * @return false if {@code rootKey} matches the key-check value of no open epoch in the applied state, an operator
+   *     sealed the cluster, or a key was rotated meanwhile, in which case a retry may succeed
+   * @throws IllegalStateException if the cluster is not initialized or the store is corrupt
+   */
+  public synchronized boolean unseal(SecretBytes rootKey) {
     LogState start = log.state();
     Optional<RootKeys> opened;
     try (rootKey) {
@@ -137,7 +157,7 @@ final class Unsealing implements LogStore.Follower {
   }
 
   /** Wipes all keys and names. */
-  synchronized void seal() {
+  public synchronized void seal() {
     wipe();
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.store.audit.AccessHead;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.Payload;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.entry.Part;
 import io.spike.store.log.EventLogReplay;
@@ -89,7 +90,7 @@ class AccessesTest {
       f.accept(next.get());
     }
     f.accept(f.store.tenantRotation().proposeRetirement(pepsi, StoreFixture.ALICE).orElseThrow());
-    f.store.seal();
+    f.store.unsealing().seal();
     f.unseal(f.store);
     assertThat(Payload.epoch(f.store.log().payload(recorded, Part.VALUE).orElseThrow())).isEqualTo(2);
     assertThat(requests(recorded)).containsExactly("a");
@@ -113,7 +114,7 @@ class AccessesTest {
 
   @Test
   void whatANodeWithoutKeysAnsweredIsReadOnceItHasThemAndByNobodyBefore() throws Exception {
-    f.store.seal();
+    f.store.unsealing().seal();
     Accesses.EncryptedRecord waiting = f.store.accesses().encrypt("", record("sealed"));
     assertThat(waiting.tenant()).isZero();
     assertThatThrownBy(() -> f.store.accesses().encrypt("pepsi", record("sealed")))

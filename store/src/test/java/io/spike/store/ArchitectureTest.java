@@ -56,5 +56,5 @@ class ArchitectureTest {
               && !type.isEquivalentTo(LogCommand.RecordStateRoot.class)));
 
   @ArchTest
-  static final ArchRule NO_PACKAGE_CYCLES = slices().matching("io.spike.store.(*)..").should().beFreeOfCycles();
+  static final ArchRule NO_PACKAGE_CYCLES = slices().matching("io.spike.(**)").should().beFreeOfCycles();
 }

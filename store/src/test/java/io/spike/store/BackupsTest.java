@@ -88,7 +88,7 @@ class BackupsTest {
       assertThat(cluster.keeps(2, kept + 1)).isTrue();
       assertThat(cluster.keeps(3, 1)).isFalse();
       live.unseal(one);
-      assertThat(one.paths("", one.state())).containsExactly("a", "tenants/pepsi/b");
+      assertThat(one.secrets().paths("", one.state())).containsExactly("a", "tenants/pepsi/b");
       assertThat(one.log().tree().root(kept)).isEqualTo(live.store.log().tree().root(kept));
       assertThat(EventLogReplay.replay(one.log(), kept + 1, directory.resolve("replay")).root())
           .isEqualTo(one.state().root());
@@ -115,7 +115,7 @@ class BackupsTest {
       try (EventStore again = EventStore.open(place)) {
         assertThat(again.state().root()).isEqualTo(root);
         live.unseal(again);
-        assertThat(again.paths("", again.state())).containsExactly("a");
+        assertThat(again.secrets().paths("", again.state())).containsExactly("a");
       }
     }
   }
@@ -214,9 +214,9 @@ class BackupsTest {
       assertThat(read.signed()).isFalse();
       assertThat(back.state().sequence()).isEqualTo(then + 1);
       live.unseal(back);
-      assertThat(back.paths("", back.state())).containsExactly("a", "b");
-      assertThat(back.secret(0, "a").orElseThrow().live(0).orElseThrow().number()).isEqualTo(1);
-      assertThat(back.secret(0, "b").flatMap(secret -> secret.live(0)).flatMap(back::value)).isEmpty();
+      assertThat(back.secrets().paths("", back.state())).containsExactly("a", "b");
+      assertThat(back.secrets().find(0, "a").orElseThrow().live(0).orElseThrow().number()).isEqualTo(1);
+      assertThat(back.secrets().find(0, "b").flatMap(secret -> secret.live(0)).flatMap(back.secrets()::value)).isEmpty();
       assertThat(EventLogReplay.replay(back.log(), then + 1, directory.resolve("replay")).root())
           .isEqualTo(back.state().root());
     }

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
@@ -33,15 +34,15 @@ class CipherStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       int coke = f.createTenant("coke");
-      byte[] encrypted = f.store.cipherKeys(pepsi).encrypt(TEXT);
+      byte[] encrypted = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
       assertThat(encrypted).hasSize(12 + TEXT.length + 16);
-      assertThat(f.store.cipherKeys(pepsi).encrypt(TEXT)).as("a nonce of its own").isNotEqualTo(encrypted);
-      f.store.seal();
-      assertThatThrownBy(() -> f.store.cipherKeys(pepsi)).isInstanceOf(SealedException.class);
+      assertThat(f.store.keys().cipherKeys(pepsi).encrypt(TEXT)).as("a nonce of its own").isNotEqualTo(encrypted);
+      f.store.unsealing().seal();
+      assertThatThrownBy(() -> f.store.keys().cipherKeys(pepsi)).isInstanceOf(SealedException.class);
       f.unseal(f.store);
-      assertThat(f.store.cipherKeys(pepsi).decrypt(encrypted, 0)).hasValue(TEXT);
-      assertThat(f.store.cipherKeys(coke).decrypt(encrypted, 0)).isEmpty();
-      assertThat(f.store.cipherKeys(0).decrypt(encrypted, 0)).isEmpty();
+      assertThat(f.store.keys().cipherKeys(pepsi).decrypt(encrypted, 0)).hasValue(TEXT);
+      assertThat(f.store.keys().cipherKeys(coke).decrypt(encrypted, 0)).isEmpty();
+      assertThat(f.store.keys().cipherKeys(0).decrypt(encrypted, 0)).isEmpty();
     }
   }
 
@@ -49,8 +50,8 @@ class CipherStoreTest {
   @Test
   void theRootKeyIsNoCipherKey() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      byte[] underRoot = Crypto.encrypt(f.store.rootKey(), new byte[0], TEXT);
-      assertThat(f.store.cipherKeys(0).decrypt(underRoot, 0)).isEmpty();
+      byte[] underRoot = Crypto.encrypt(f.store.keys().rootKey(), new byte[0], TEXT);
+      assertThat(f.store.keys().cipherKeys(0).decrypt(underRoot, 0)).isEmpty();
     }
   }
 
@@ -64,19 +65,19 @@ class CipherStoreTest {
       int pepsi = f.createTenant("pepsi");
       byte[] blob = Crypto.encrypt(key, new byte[0], TEXT);
       byte[] olderBlob = Crypto.encrypt(olderKey, new byte[0], TEXT);
-      assertThat(f.store.cipherKeys(pepsi).decrypt(blob, 0)).isEmpty();
+      assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).isEmpty();
       f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", older)));
       f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", theirs)));
       for (int round = 0; round < 2; round++) {
-        assertThat(f.store.cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
-        assertThat(f.store.cipherKeys(pepsi).decrypt(olderBlob, 0)).hasValue(TEXT);
-        assertThat(f.store.cipherKeys(pepsi).hasImported(theirs)).isTrue();
-        assertThat(f.store.cipherKeys(0).hasImported(theirs)).isFalse();
-        assertThat(f.store.cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
-        byte[] ours = f.store.cipherKeys(pepsi).encrypt(TEXT);
+        assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
+        assertThat(f.store.keys().cipherKeys(pepsi).decrypt(olderBlob, 0)).hasValue(TEXT);
+        assertThat(f.store.keys().cipherKeys(pepsi).hasImported(theirs)).isTrue();
+        assertThat(f.store.keys().cipherKeys(0).hasImported(theirs)).isFalse();
+        assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
+        byte[] ours = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
         assertThatThrownBy(() -> Crypto.decrypt(key, new byte[0], ours, 0)).as("encrypted under a key of our own")
             .hasMessage("ciphertext cannot be decrypted with this key");
-        f.store.seal();
+        f.store.unsealing().seal();
         f.unseal(f.store);
       }
     }
@@ -91,18 +92,18 @@ class CipherStoreTest {
       f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", theirs)));
       List<byte[]> blobs = new ArrayList<>(List.of(Crypto.encrypt(key, new byte[0], TEXT)));
       for (int epoch = 1; epoch <= 4; epoch++) {
-        blobs.add(f.store.cipherKeys(pepsi).encrypt(TEXT));
+        blobs.add(f.store.keys().cipherKeys(pepsi).encrypt(TEXT));
         assertThat(cipherEpochOf(f, pepsi, blobs.getLast())).isEqualTo(epoch);
         f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(pepsi, "pepsi", epoch + 1)));
       }
       for (int round = 0; round < 2; round++) {
         for (byte[] blob : blobs) {
-          assertThat(f.store.cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
-          assertThat(f.store.cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
+          assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
+          assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
         }
-        assertThat(cipherEpochOf(f, pepsi, f.store.cipherKeys(pepsi).encrypt(TEXT))).isEqualTo(5);
-        assertThat(cipherEpochOf(f, 0, f.store.cipherKeys(0).encrypt(TEXT))).as("another tenant's stays").isEqualTo(1);
-        f.store.seal();
+        assertThat(cipherEpochOf(f, pepsi, f.store.keys().cipherKeys(pepsi).encrypt(TEXT))).isEqualTo(5);
+        assertThat(cipherEpochOf(f, 0, f.store.keys().cipherKeys(0).encrypt(TEXT))).as("another tenant's stays").isEqualTo(1);
+        f.store.unsealing().seal();
         f.unseal(f.store);
       }
     }
@@ -111,9 +112,9 @@ class CipherStoreTest {
   @Test
   void rotationsOfTheRootKeyAndOfTheTenantsKeyTakeAllCipherKeysAlong() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      byte[] first = f.store.cipherKeys(0).encrypt(TEXT);
+      byte[] first = f.store.keys().cipherKeys(0).encrypt(TEXT);
       f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 2)));
-      byte[] second = f.store.cipherKeys(0).encrypt(TEXT);
+      byte[] second = f.store.keys().cipherKeys(0).encrypt(TEXT);
       f.accept(f.encrypt(0, new TenantMutation.RotateTenantKey(0, "", 2)));
       for (Optional<byte[]> next; (next = f.store.tenantRotation().proposeReencrypt(0, StoreFixture.ALICE, 500))
           .isPresent();) {
@@ -121,14 +122,14 @@ class CipherStoreTest {
       }
       f.accept(f.store.tenantRotation().proposeRetirement(0, StoreFixture.ALICE).orElseThrow());
       RootRotationTest.rotateRoot(f, 1);
-      f.store.seal();
+      f.store.unsealing().seal();
       RootRotationTest.unsealByNext(f.store);
       f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 3)));
-      byte[] third = f.store.cipherKeys(0).encrypt(TEXT);
-      f.store.seal();
+      byte[] third = f.store.keys().cipherKeys(0).encrypt(TEXT);
+      f.store.unsealing().seal();
       RootRotationTest.unsealByNext(f.store);
       assertThat(List.of(first, second, third)).allSatisfy(
-          blob -> assertThat(f.store.cipherKeys(0).decrypt(blob, 0)).hasValue(TEXT));
+          blob -> assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).hasValue(TEXT));
     }
   }
 
@@ -173,9 +174,9 @@ class CipherStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         var key = SecretBytes.copyOf(theirs)) {
       long sequence = f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(0, "", theirs))).sequence();
-      assertThat(f.store.cipherKeys(0).decrypt(Crypto.encrypt(key, new byte[0], TEXT), 0)).hasValue(TEXT);
+      assertThat(f.store.keys().cipherKeys(0).decrypt(Crypto.encrypt(key, new byte[0], TEXT), 0)).hasValue(TEXT);
       assertThat(f.store.state().tenants().get(0)).hasFieldOrPropertyWithValue("last", sequence);
-      assertThat(f.store.descriptor(sequence)).hasValueSatisfying(
+      assertThat(f.store.history().descriptor(sequence)).hasValueSatisfying(
           told -> assertThat(told.actor()).isEqualTo(StoreFixture.ALICE.spiffeId()));
     }
   }

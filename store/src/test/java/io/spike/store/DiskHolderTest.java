@@ -73,15 +73,15 @@ class DiskHolderTest {
       if (cluster == null) {
         throw new AssertionError("the fixture is not initialized");
       }
-      f.store.seal();
+      f.store.unsealing().seal();
       // Everything that a disk offers as a candidate: commitments, the check value, public keys, the cluster's name, roots.
       List<byte[]> candidates = new ArrayList<>(cluster.shardCommitments());
       candidates.addAll(List.of(cluster.keyCheck(), cluster.logPublicKey(), cluster.sealPublicKey(),
           f.store.state().root(), Arrays.copyOf(cluster.clusterId(), 32)));
       for (byte[] candidate : candidates) {
-        assertThat(f.store.unseal(SecretBytes.copyOf(candidate))).isFalse();
+        assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(candidate))).isFalse();
       }
-      assertThat(f.store.isUnsealed()).isFalse();
+      assertThat(f.store.unsealing().isUnsealed()).isFalse();
       try (SecretBytes key = SecretBytes.copyOf(f.rootKey())) {
         assertThat(RootKey.matches(key, cluster.clusterId(), cluster.rootEpoch(), cluster.keyCheck())).isTrue();
         assertThat(cluster.keyCheck()).isNotEqualTo(Crypto.sha256(f.rootKey()));

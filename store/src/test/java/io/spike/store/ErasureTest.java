@@ -94,7 +94,7 @@ class ErasureTest {
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       long removed = Objects.requireNonNull(f.store.state().cluster()).removed();
       assertThat(removed).isEqualTo(f.store.state().sequence());
-      f.store.seal();
+      f.store.unsealing().seal();
       f.accept(f.store.control().erasure("node-1", removed));
       assertThat(f.store.log().erasures()).isEqualTo(Map.of("node-1", removed));
       f.refuse(f.store.control().erasure("node-1", removed), new Refusal.NothingNew());
@@ -106,7 +106,7 @@ class ErasureTest {
   }
 
   private static byte[] stored(StoreFixture f, long version) {
-    Secret.Version found = f.store.secret(0, "db").orElseThrow().version(version).orElseThrow();
+    Secret.Version found = f.store.secrets().find(0, "db").orElseThrow().version(version).orElseThrow();
     return f.store.log().payload(found.sequence(), Part.VALUE).orElseThrow();
   }
 

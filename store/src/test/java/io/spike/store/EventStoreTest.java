@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.KeySource;
 import io.spike.store.entry.Part;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.Replica.RaftPosition;
+import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
-import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
 import io.spike.store.tenant.TenantMutation;
@@ -56,7 +57,7 @@ class EventStoreTest {
       f.put(cola, "db/creds", "{\"v\":\"cola\"}");
       assertThat(f.value(pepsi, "db/creds", 0)).isEqualTo("{\"v\":\"pepsi\"}");
       assertThat(f.value(cola, "db/creds", 0)).isEqualTo("{\"v\":\"cola\"}");
-      assertThat(f.store.paths("", f.store.state())).containsExactly("tenants/cola/db/creds",
+      assertThat(f.store.secrets().paths("", f.store.state())).containsExactly("tenants/cola/db/creds",
           "tenants/pepsi/db/creds");
     }
   }
@@ -98,7 +99,7 @@ class EventStoreTest {
   void aRootKeyIsWipedAlsoWhereThereIsNothingToUnseal() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       SecretBytes key = SecretBytes.copyOf(Crypto.random(32));
-      assertThatThrownBy(() -> f.store.unseal(key)).isInstanceOf(IllegalStateException.class);
+      assertThatThrownBy(() -> f.store.unsealing().unseal(key)).isInstanceOf(IllegalStateException.class);
       assertThatThrownBy(key::copy).isInstanceOf(IllegalStateException.class);
     }
   }
@@ -106,11 +107,11 @@ class EventStoreTest {
   @Test
   void aWrongRootKeyDoesNotUnseal() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      f.store.seal();
-      assertThat(f.store.unseal(SecretBytes.copyOf(Crypto.random(32)))).isFalse();
-      assertThat(f.store.isUnsealed()).isFalse();
+      f.store.unsealing().seal();
+      assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(Crypto.random(32)))).isFalse();
+      assertThat(f.store.unsealing().isUnsealed()).isFalse();
       f.unseal(f.store);
-      assertThat(f.store.isUnsealed()).isTrue();
+      assertThat(f.store.unsealing().isUnsealed()).isTrue();
     }
   }
 
@@ -137,8 +138,8 @@ class EventStoreTest {
   void namesThatGoWhileTheyAreReadAreNotTakenForNone() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
-      assertThatThrownBy(() -> f.store.anyPath("", _ -> {
-        f.store.seal();
+      assertThatThrownBy(() -> f.store.secrets().anyPath("", _ -> {
+        f.store.unsealing().seal();
         return false;
       })).isInstanceOf(SealedException.class);
     }
@@ -152,23 +153,23 @@ class EventStoreTest {
       f.put(0, "a", "{\"v\":1}");
       byte[] tooLate = f.encrypt(0, StoreFixture.write("a", "{}"));
       f.accept(f.store.control().seal(StoreFixture.ALICE));
-      assertThat(f.store.isUnsealed()).isFalse();
-      assertThat(f.store.unseal(SecretBytes.copyOf(f.rootKey()))).isFalse();
+      assertThat(f.store.unsealing().isUnsealed()).isFalse();
+      assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(f.rootKey()))).isFalse();
       assertThat(refusal(f.apply(tooLate).getFirst())).isEqualTo(new Refusal.ClusterSealed());
       root = f.rootKey();
     }
     try (EventStore again = EventStore.open(at)) {
-      assertThat(again.unseal(SecretBytes.copyOf(root))).isFalse();
+      assertThat(again.unsealing().unseal(SecretBytes.copyOf(root))).isFalse();
       byte[] proposal;
       try (SecretBytes key = SecretBytes.copyOf(root)) {
         proposal = again.control().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, "");
       }
       again.replica().apply(new RaftPosition(2, 100), BatchFrame.encode(StoreFixture.START, List.of(proposal)));
-      assertThat(again.isUnsealed()).isFalse();
-      assertThat(again.unseal(SecretBytes.copyOf(root))).isTrue();
-      assertThat(again.descriptor(again.state().sequence()).orElseThrow().actor())
+      assertThat(again.unsealing().isUnsealed()).isFalse();
+      assertThat(again.unsealing().unseal(SecretBytes.copyOf(root))).isTrue();
+      assertThat(again.history().descriptor(again.state().sequence()).orElseThrow().actor())
           .isEqualTo(StoreFixture.ALICE.spiffeId());
-      assertThat(again.paths("", again.state())).containsExactly("a");
+      assertThat(again.secrets().paths("", again.state())).containsExactly("a");
     }
   }
 
@@ -176,11 +177,11 @@ class EventStoreTest {
   void aSealThatIsAppliedWhileAStoreIsBeingUnsealedWins() throws Exception {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] seal = f.store.control().seal(StoreFixture.ALICE);
-      f.store.seal();
-      Thread unsealing = Thread.ofPlatform().start(() -> f.store.unseal(SecretBytes.copyOf(f.rootKey())));
+      f.store.unsealing().seal();
+      Thread unsealing = Thread.ofPlatform().start(() -> f.store.unsealing().unseal(SecretBytes.copyOf(f.rootKey())));
       f.accept(seal);
       unsealing.join();
-      assertThat(f.store.isUnsealed()).isFalse();
+      assertThat(f.store.unsealing().isUnsealed()).isFalse();
     }
   }
 
@@ -191,7 +192,7 @@ class EventStoreTest {
       f.put(0, "db", "{}");
       long before = ForkJoinPool.commonPool().getStealCount();
       for (int i = 0; i < 100; i++) {
-        f.store.seal();
+        f.store.unsealing().seal();
         f.unseal(f.store);
       }
       assertThat(ForkJoinPool.commonPool().getStealCount()).isEqualTo(before);
@@ -202,9 +203,9 @@ class EventStoreTest {
   void aSealedStoreSaysSoAndNeverThatNothingIsThere() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
-      f.store.seal();
-      assertThatThrownBy(() -> f.store.secret(0, "a")).isInstanceOf(SealedException.class);
-      assertThatThrownBy(() -> f.store.paths("", f.store.state())).isInstanceOf(SealedException.class);
+      f.store.unsealing().seal();
+      assertThatThrownBy(() -> f.store.secrets().find(0, "a")).isInstanceOf(SealedException.class);
+      assertThatThrownBy(() -> f.store.secrets().paths("", f.store.state())).isInstanceOf(SealedException.class);
     }
   }
 
@@ -226,7 +227,7 @@ class EventStoreTest {
           Mutation.of("missing", new SecretCommand.DeleteVersions(List.of())));
       assertThat(refusal(f.apply(mixed).getFirst())).isEqualTo(new Refusal.SecretUnknown());
       assertThat(f.store.state().position()).isEqualTo(before);
-      assertThat(f.store.secret(0, "a")).isEmpty();
+      assertThat(f.store.secrets().find(0, "a")).isEmpty();
 
       byte[] both = f.encrypt(0, "both", StoreFixture.write("a", "{}"), StoreFixture.write("a", "{\"k\":\"v\"}"));
       assertThat(f.accept(both).versions()).containsExactly(1L, 2L);
@@ -245,9 +246,9 @@ class EventStoreTest {
     }
     try (EventStore again = EventStore.open(live)) {
       assertThat(again.state().root()).isEqualTo(stateRoot);
-      assertThat(again.unseal(SecretBytes.copyOf(root))).isTrue();
-      assertThat(again.paths("", again.state())).containsExactly("tenants/pepsi/db");
-      assertThat(again.secret(again.tenant("pepsi").orElseThrow(), "db")).isPresent();
+      assertThat(again.unsealing().unseal(SecretBytes.copyOf(root))).isTrue();
+      assertThat(again.secrets().paths("", again.state())).containsExactly("tenants/pepsi/db");
+      assertThat(again.secrets().find(again.tenants().number("pepsi").orElseThrow(), "db")).isPresent();
     }
   }
 
@@ -261,7 +262,7 @@ class EventStoreTest {
       assertThat(other.state().root()).isEqualTo(f.store.state().root());
       assertThat(other.replica().applied()).isEqualTo(f.store.replica().applied());
       f.unseal(other);
-      assertThat(other.paths("", other.state())).containsExactly("db");
+      assertThat(other.secrets().paths("", other.state())).containsExactly("db");
     }
   }
 
@@ -276,14 +277,14 @@ class EventStoreTest {
       }
       long[] instants = LongStream.range(StoreFixture.START, other.clock).toArray();
       for (long instant : instants) {
-        other.store.sequenceAt(instant, other.store.state());
+        other.store.history().sequenceAt(instant, other.store.state());
       }
-      other.store.seal();
+      other.store.unsealing().seal();
       f.store.replica().copyTo(directory.resolve("copy"));
       other.store.replica().replaceWith(directory.resolve("copy"));
       for (long instant : instants) {
-        assertThat(other.store.sequenceAt(instant, other.store.state()))
-            .isEqualTo(f.store.sequenceAt(instant, f.store.state()));
+        assertThat(other.store.history().sequenceAt(instant, other.store.state()))
+            .isEqualTo(f.store.history().sequenceAt(instant, f.store.state()));
       }
     }
   }
@@ -293,10 +294,10 @@ class EventStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{\"v\":\"1\"}");
       f.put(0, "db", "{\"v\":\"2\"}");
-      Secret.Version first = f.store.secret(0, "db").orElseThrow().version(1).orElseThrow();
+      Secret.Version first = f.store.secrets().find(0, "db").orElseThrow().version(1).orElseThrow();
       byte[] entry = f.store.log().stored(first.sequence()).orElseThrow();
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
-      assertThat(f.store.value(first)).isEmpty();
+      assertThat(f.store.secrets().value(first)).isEmpty();
       assertThat(f.store.log().payload(first.sequence(), Part.DESCRIPTOR)).isPresent();
       assertThat(f.store.log().stored(first.sequence())).contains(entry);
       assertThat(f.value(0, "db", 0)).isEqualTo("{\"v\":\"2\"}");
@@ -312,9 +313,9 @@ class EventStoreTest {
       forged[forged.length / 4] ^= 1;
       f.apply(forged);
       f.put(0, "good", "{}");
-      f.store.seal();
+      f.store.unsealing().seal();
       f.unseal(f.store);
-      assertThat(f.store.paths("", f.store.state())).contains("good");
+      assertThat(f.store.secrets().paths("", f.store.state())).contains("good");
     }
   }
 
@@ -325,10 +326,10 @@ class EventStoreTest {
       for (int i = 0; i < 60; i++) {
         f.put(i % 3 == 0 ? 0 : tenant, "db/" + i % 50, "{}");
       }
-      List<String> learned = f.store.paths("", f.store.state());
-      f.store.seal();
+      List<String> learned = f.store.secrets().paths("", f.store.state());
+      f.store.unsealing().seal();
       f.unseal(f.store);
-      assertThat(f.store.paths("", f.store.state())).isEqualTo(learned).hasSizeGreaterThan(50);
+      assertThat(f.store.secrets().paths("", f.store.state())).isEqualTo(learned).hasSizeGreaterThan(50);
     }
   }
 

@@ -42,16 +42,16 @@ class PolicyStoreTest {
   @Test
   void aPolicyAllowsFromItsEntryOnAndNoLongerThanItIsInForce() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      assertThat(f.store.allowing(ALICE, "db", Permission.READ)).isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).isEmpty();
       f.accept(f.encrypt(0, write("p", "^db$")));
-      assertThat(f.store.allowing(ALICE, "db", Permission.READ)).hasValueSatisfying(
+      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).hasValueSatisfying(
           policy -> assertThat(policy.toString()).isEqualTo("policy p version 1"));
       f.accept(f.encrypt(0, write("p", "^api$")));
-      assertThat(f.store.allowing(ALICE, "db", Permission.READ)).isEmpty();
-      assertThat(f.store.allowing(ALICE, "api", Permission.READ)).isPresent();
+      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "api", Permission.READ)).isPresent();
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.of(2)))));
-      assertThat(f.store.allowing(ALICE, "api", Permission.READ)).isEmpty();
-      assertThat(f.store.policies(0).all()).isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "api", Permission.READ)).isEmpty();
+      assertThat(f.store.policies().of(0).all()).isEmpty();
     }
   }
 
@@ -60,13 +60,13 @@ class PolicyStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.accept(f.encrypt(0, write("p", "^a$"))).logTime();
       long second = f.accept(f.encrypt(0, write("p", "^b$"))).logTime();
-      ActivePolicy policy = f.store.policies(0).policy("p").orElseThrow();
+      ActivePolicy policy = f.store.policies().of(0).policy("p").orElseThrow();
       assertThat(policy.created()).isEqualTo(first);
       assertThat(policy.updated()).isEqualTo(second);
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
       long anew = f.accept(f.encrypt(0, write("p", "^c$"))).logTime();
-      assertThat(f.store.policies(0).policy("p").orElseThrow().created()).isEqualTo(anew);
-      assertThat(f.store.policies(0).policy("p").orElseThrow().version()).isEqualTo(3);
+      assertThat(f.store.policies().of(0).policy("p").orElseThrow().created()).isEqualTo(anew);
+      assertThat(f.store.policies().of(0).policy("p").orElseThrow().version()).isEqualTo(3);
     }
   }
 
@@ -87,14 +87,14 @@ class PolicyStoreTest {
             : write(name, "^x" + i + "$")));
         if (random.nextInt(20) == 0) {
           f.put(tenant, "secret", "{}");
-          f.store.seal();
+          f.store.unsealing().seal();
           f.unseal(f.store);
         }
         history.add(new Seen(f.store.state().sequence(),
-            tenants.stream().map(t -> told(f.store.policies(t).all())).toList()));
+            tenants.stream().map(t -> told(f.store.policies().of(t).all())).toList()));
       }
       for (Seen seen : history) {
-        Past past = f.store.asOf(seen.sequence);
+        Past past = f.store.history().asOf(seen.sequence);
         assertThat(tenants.stream().map(t -> told(past.policies(t))).toList()).isEqualTo(seen.policies);
         assertThat(
             tenants.stream().map(t -> told(NAMES.stream().flatMap(name -> past.policy(t, name).stream()).toList()))
@@ -123,15 +123,15 @@ class PolicyStoreTest {
           assertThat(changes).hasSizeGreaterThan(7).isSortedAccordingTo(comparingLong(change -> -change.sequence()));
           long until = newest;
           for (PolicyHistory.Change change : changes) {
-            ActivePolicy version = f.store.policyVersion(tenant, name, change.version(), newest).orElseThrow();
+            ActivePolicy version = f.store.policies().version(tenant, name, change.version(), newest).orElseThrow();
             for (long at = change.sequence(); at <= until; at++) {
-              List<ActivePolicy> then = f.store.asOf(at).policy(tenant, name).stream().toList();
+              List<ActivePolicy> then = f.store.history().asOf(at).policy(tenant, name).stream().toList();
               assertThat(told(then)).isEqualTo(change.deleted() ? List.of() : told(List.of(version)));
             }
             assertThat(change.time()).isEqualTo(f.store.log().requireEntry(change.sequence()).header().logTime());
             until = change.sequence() - 1;
           }
-          assertThat(f.store.asOf(until).policy(tenant, name)).isEmpty();
+          assertThat(f.store.history().asOf(until).policy(tenant, name)).isEmpty();
         }
       }
     }
@@ -141,7 +141,7 @@ class PolicyStoreTest {
     List<PolicyHistory.Change> changes = new ArrayList<>();
     long next = 0;
     do {
-      PolicyHistory page = store.policyHistory(tenant, name, next, 3).orElseThrow();
+      PolicyHistory page = store.policies().history(tenant, name, next, 3).orElseThrow();
       assertThat(page.changes()).hasSizeBetween(1, 3);
       changes.addAll(page.changes());
       next = page.next();
@@ -161,11 +161,11 @@ class PolicyStoreTest {
       long last = f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))))
           .sequence();
       for (long from : new long[]{-1, 1, other, tenants, secret, last + 1, Long.MAX_VALUE}) {
-        assertThat(f.store.policyHistory(0, "p", from, 9)).as("from %d", from).isEmpty();
+        assertThat(f.store.policies().history(0, "p", from, 9)).as("from %d", from).isEmpty();
       }
-      assertThat(f.store.policyHistory(0, "p", first, 9).orElseThrow().changes()).hasSize(1);
-      assertThat(f.store.policyHistory(0, "p", last, 9)).isEqualTo(f.store.policyHistory(0, "p", 0, 9));
-      assertThat(f.store.policyHistory(0, "none", 0, 9)).isEmpty();
+      assertThat(f.store.policies().history(0, "p", first, 9).orElseThrow().changes()).hasSize(1);
+      assertThat(f.store.policies().history(0, "p", last, 9)).isEqualTo(f.store.policies().history(0, "p", 0, 9));
+      assertThat(f.store.policies().history(0, "none", 0, 9)).isEmpty();
     }
   }
 
@@ -175,13 +175,13 @@ class PolicyStoreTest {
       f.accept(f.encrypt(0, write("p", "^a$")));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
       long second = f.accept(f.encrypt(0, write("p", "^b$"))).sequence();
-      assertThat(f.store.policyVersion(0, "p", 1, second).orElseThrow().text().pathPattern()).isEqualTo("^a$");
-      assertThat(f.store.policyVersion(0, "p", 2, second).orElseThrow().text().pathPattern()).isEqualTo("^b$");
-      assertThat(f.store.policyVersion(0, "p", 2, second - 1)).isEmpty();
+      assertThat(f.store.policies().version(0, "p", 1, second).orElseThrow().text().pathPattern()).isEqualTo("^a$");
+      assertThat(f.store.policies().version(0, "p", 2, second).orElseThrow().text().pathPattern()).isEqualTo("^b$");
+      assertThat(f.store.policies().version(0, "p", 2, second - 1)).isEmpty();
       for (long none : new long[]{-1, 0, 3}) {
-        assertThat(f.store.policyVersion(0, "p", none, second)).isEmpty();
+        assertThat(f.store.policies().version(0, "p", none, second)).isEmpty();
       }
-      assertThat(f.store.policyVersion(0, "q", 1, second)).isEmpty();
+      assertThat(f.store.policies().version(0, "q", 1, second)).isEmpty();
     }
   }
 
@@ -192,11 +192,11 @@ class PolicyStoreTest {
       f.createTenant("coke");
       f.accept(f.encrypt(pepsi, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()),
           new PolicyText("alice", "^db$", List.of(Permission.SUPER), PatternForm.INNER).encode())));
-      assertThat(f.store.allowing(ALICE, "tenants/pepsi/db", Permission.WRITE)).isPresent();
-      assertThat(f.store.allowing(ALICE, "tenants/coke/db", Permission.WRITE)).isEmpty();
-      assertThat(f.store.allowing(ALICE, "tenants/unknown/db", Permission.WRITE)).isEmpty();
-      assertThat(f.store.allowing(ALICE, "db", Permission.WRITE)).isEmpty();
-      assertThat(f.store.allowing(ALICE, "Tenants/pepsi/db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "tenants/pepsi/db", Permission.WRITE)).isPresent();
+      assertThat(f.store.policies().allowing(ALICE, "tenants/coke/db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "tenants/unknown/db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "db", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "Tenants/pepsi/db", Permission.WRITE)).isEmpty();
       assertThat(f.store.state().authorization(pepsi)).isEqualTo(f.store.state().sequence());
       assertThat(f.store.state().authorization(0)).isEqualTo(1);
     }
@@ -207,10 +207,10 @@ class PolicyStoreTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, write("p", "^db$")));
       f.accept(f.encrypt(0, write("p", "^db(")));
-      assertThat(f.store.allowing(ALICE, "db", Permission.READ)).as("rights of before are not kept").isEmpty();
-      f.store.seal();
+      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).as("rights of before are not kept").isEmpty();
+      f.store.unsealing().seal();
       f.unseal(f.store);
-      assertThat(f.store.policies(0).all()).isEmpty();
+      assertThat(f.store.policies().of(0).all()).isEmpty();
     }
   }
 }

@@ -66,10 +66,10 @@ class PrunableValuesTest {
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L)))));
       f.clock += PruneDecider.HISTORY;
       put(f, 0, "other");
-      assertThat(f.store.asOf(then).version(0, "db", 0).flatMap(f.store::value)).isPresent();
+      assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isPresent();
       f.prune();
-      assertThat(f.store.asOf(then).version(0, "db", 0)).as("what was readable then").isPresent();
-      assertThat(f.store.asOf(then).version(0, "db", 0).flatMap(f.store::value)).isEmpty();
+      assertThat(f.store.history().asOf(then).version(0, "db", 0)).as("what was readable then").isPresent();
+      assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isEmpty();
     }
   }
 

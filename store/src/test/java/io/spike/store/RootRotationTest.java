@@ -54,7 +54,7 @@ class RootRotationTest {
     f.put(0, "a", "{\"v\":0}");
     f.put(pepsi, "b", "{\"v\":1}");
     f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", THEIRS)));
-    encrypted = f.store.cipherKeys(pepsi).encrypt(TEXT);
+    encrypted = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
   }
 
   @AfterEach
@@ -235,7 +235,7 @@ class RootRotationTest {
   private void unsealCluster(byte[] by) {
     try (SecretBytes key = SecretBytes.copyOf(by)) {
       f.accept(f.store.control().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, ""));
-      assertThat(f.store.unseal(key.duplicate())).isTrue();
+      assertThat(f.store.unsealing().unseal(key.duplicate())).isTrue();
     }
   }
 
@@ -254,7 +254,7 @@ class RootRotationTest {
 
   /** Unseals a store after {@link #rotateRoot}. */
   static void unsealByNext(EventStore store) {
-    assertThat(store.unseal(SecretBytes.copyOf(NEXT))).isTrue();
+    assertThat(store.unsealing().unseal(SecretBytes.copyOf(NEXT))).isTrue();
   }
 
   private static void rotate(StoreFixture f, byte[] next, int rows) {
@@ -308,14 +308,14 @@ class RootRotationTest {
   /** Another node, sealed so far, that has applied all there is; the live one must serve whatever becomes of it. */
   private void opensBy(byte[] key, boolean opens) throws IOException {
     catchUp();
-    replica.seal();
-    assertThat(replica.unseal(SecretBytes.copyOf(key))).isEqualTo(opens);
+    replica.unsealing().seal();
+    assertThat(replica.unsealing().unseal(SecretBytes.copyOf(key))).isEqualTo(opens);
     for (EventStore store : opens ? List.of(f.store, replica) : List.of(f.store)) {
-      int tenant = store.tenant("pepsi").orElseThrow();
-      assertThat(store.secret(tenant, "b").flatMap(s -> s.live(0)).flatMap(store::value))
+      int tenant = store.tenants().number("pepsi").orElseThrow();
+      assertThat(store.secrets().find(tenant, "b").flatMap(s -> s.live(0)).flatMap(store.secrets()::value))
           .hasValue("{\"v\":1}".getBytes(UTF_8));
-      assertThat(store.cipherKeys(tenant).decrypt(encrypted, 0)).hasValue(TEXT);
-      assertThat(store.cipherKeys(tenant).hasImported(THEIRS)).isTrue();
+      assertThat(store.keys().cipherKeys(tenant).decrypt(encrypted, 0)).hasValue(TEXT);
+      assertThat(store.keys().cipherKeys(tenant).hasImported(THEIRS)).isTrue();
       store.control().checkpoint(StoreFixture.ALICE);
       for (RootEpoch epoch : cluster().openEpochs()) {
         store.rootRotation().coefficients(epoch.number()).close();
@@ -324,8 +324,8 @@ class RootRotationTest {
     // Whatever the step, writes and new tenants go on, on the node that saw it and on the one that came later.
     f.put(pepsi, "b", "{\"v\":1}");
     catchUp();
-    OptionalInt seen = opens ? OptionalInt.of(replica.tenant("pepsi").orElseThrow()) : OptionalInt.empty();
-    seen.ifPresent(tenant -> assertThat(replica.secret(tenant, "b").orElseThrow().current())
-        .isEqualTo(f.store.secret(tenant, "b").orElseThrow().current()));
+    OptionalInt seen = opens ? OptionalInt.of(replica.tenants().number("pepsi").orElseThrow()) : OptionalInt.empty();
+    seen.ifPresent(tenant -> assertThat(replica.secrets().find(tenant, "b").orElseThrow().current())
+        .isEqualTo(f.store.secrets().find(tenant, "b").orElseThrow().current()));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
@@ -19,8 +20,8 @@ import io.spike.store.projection.TenantScopes;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.Secret;
 import io.spike.store.secret.SecretCommand;
@@ -91,8 +92,8 @@ class ScopeLimitsTest {
   /** What the heads say: the slow way, which needs no count. */
   private Use counted(String folder) {
     Use all = Use.NONE;
-    for (String path : store.store.paths("tenants/acme/" + folder + "/", store.store.state())) {
-      Secret secret = store.store.secret(acme, TenantPath.parse(path).path()).orElseThrow();
+    for (String path : store.store.secrets().paths("tenants/acme/" + folder + "/", store.store.state())) {
+      Secret secret = store.store.secrets().find(acme, TenantPath.parse(path).path()).orElseThrow();
       List<Secret.Version> there = secret.versions().stream().filter(Secret.Version::hasValue).toList();
       long bytes = there.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()
           .part(Part.VALUE).orElseThrow().size()).sum();
@@ -285,7 +286,7 @@ class ScopeLimitsTest {
   void aNodeThatIsUnsealedLaterOrWhoseTenantWasSealedKnowsThePartsAgain() {
     store.put(acme, "team-a/x", "{}");
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
-    store.store.seal();
+    store.store.unsealing().seal();
     store.unseal(store.store);
     store.refuse(store.encrypt(acme, write("team-a/y", "{}")), new Refusal.LimitReached(1, MAX_SECRETS, 1, 1));
     for (long sealed : List.of(1L, 0L)) {
@@ -307,7 +308,7 @@ class ScopeLimitsTest {
       }
       store.unseal(next);
       assertThat(next.state().root()).isEqualTo(store.store.state().root());
-      byte[] write = next.encrypt(acme, StoreFixture.ALICE, "after", store.clock + 1_000_000_000L, next.state(),
+      byte[] write = next.requests().encrypt(acme, StoreFixture.ALICE, "after", store.clock + 1_000_000_000L, next.state(),
           List.of(write("team-a/y", "{}")));
       store.refuse(write, new Refusal.LimitReached(1, MAX_SECRETS, 1, 1));
       next.replica().apply(store.raftLog.getLast().at(), store.raftLog.getLast().batch());
@@ -338,11 +339,11 @@ class ScopeLimitsTest {
     for (Optional<byte[]> step = erasure(); step.isPresent(); step = erasure()) {
       store.accept(step.get());
     }
-    store.store.seal();
+    store.store.unsealing().seal();
     store.unseal(store.store);
     assertThatThrownBy(() -> store.store.scopes().of(acme)).isInstanceOf(SealedException.class);
     assertThat(store.store.scopes().folder(acme, 1)).isEmpty();
-    assertThat(store.store.skipped()).isZero();
+    assertThat(store.store.unsealing().skippedEntries()).isZero();
   }
 
   private Optional<byte[]> erasure() {

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.HoldersKey;
 import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
@@ -16,15 +17,15 @@ import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicyCommand;
 import io.spike.store.policy.PolicyText;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantCommand;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantMutation;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
-import io.spike.store.tenant.TenantMutation;
 import io.spike.store.testing.StoreFixture;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ class TenantHoldersTest {
   }
 
   private void restart() {
-    f.store.seal();
+    f.store.unsealing().seal();
     f.unseal(f.store);
   }
 
@@ -104,17 +105,17 @@ class TenantHoldersTest {
     assertThat(f.value(held, "db", 0)).as("its users notice nothing").isEqualTo("{\"v\":1}");
     restart();
 
-    assertThatThrownBy(() -> f.store.secret(held, "db")).isInstanceOf(SealedException.class);
-    assertThat(f.store.paths("tenants/", f.store.state())).containsExactly("tenants/other/db");
+    assertThatThrownBy(() -> f.store.secrets().find(held, "db")).isInstanceOf(SealedException.class);
+    assertThat(f.store.secrets().paths("tenants/", f.store.state())).containsExactly("tenants/other/db");
     assertThat(f.value(other, "db", 0)).isEqualTo("{\"v\":2}");
-    assertThat(f.store.skipped()).isZero();
+    assertThat(f.store.unsealing().skippedEntries()).isZero();
     assertThat(f.store.tenantHolders().lacking()).extracting(Tenant::number).containsExactly(held);
     assertThat(take(Crypto.random(32))).isFalse();
     assertThat(take(f.rootKey())).isFalse();
 
     assertThat(take(key)).isTrue();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
-    assertThat(f.store.paths("tenants/", f.store.state())).hasSize(2);
+    assertThat(f.store.secrets().paths("tenants/", f.store.state())).hasSize(2);
     assertThat(f.store.tenantHolders().lacking()).isEmpty();
   }
 
@@ -129,36 +130,36 @@ class TenantHoldersTest {
     restart();
 
     List<ThrowingCallable> questions = List.of(
-        () -> f.store.allowing(caller, path, Permission.READ), () -> f.store.policies(held),
-        () -> f.store.explain(caller, path, Permission.READ),
-        () -> f.store.lost(caller, path, Permission.READ, written),
-        () -> f.store.allowsWithin(caller, "tenants/held", Permission.READ),
-        () -> f.store.allowsWithin(caller, "", Permission.READ),
-        () -> f.store.paths("tenants/held/", f.store.state()),
-        () -> f.store.firstPath(path, path, f.store.state()), () -> f.store.anyPath("tenants/held/d", _ -> true),
-        () -> f.store.asOf(written).policies(held), () -> f.store.asOf(written).paths("tenants/held/"),
-        () -> f.store.asOf(written).explain(caller, path, Permission.READ));
+        () -> f.store.policies().allowing(caller, path, Permission.READ), () -> f.store.policies().of(held),
+        () -> f.store.policies().explain(caller, path, Permission.READ),
+        () -> f.store.policies().lastRevocation(caller, path, Permission.READ, written),
+        () -> f.store.policies().allowsWithin(caller, "tenants/held", Permission.READ),
+        () -> f.store.policies().allowsWithin(caller, "", Permission.READ),
+        () -> f.store.secrets().paths("tenants/held/", f.store.state()),
+        () -> f.store.secrets().firstPath(path, path, f.store.state()), () -> f.store.secrets().anyPath("tenants/held/d", _ -> true),
+        () -> f.store.history().asOf(written).policies(held), () -> f.store.history().asOf(written).paths("tenants/held/"),
+        () -> f.store.history().asOf(written).explain(caller, path, Permission.READ));
     assertThat(questions).allSatisfy(question -> assertThatThrownBy(question).isInstanceOf(SealedException.class));
-    assertThat(f.store.isOpen(held)).isFalse();
-    assertThat(f.store.isOpen(other)).isTrue();
-    assertThat(f.store.allowing(caller, "tenants/other/db", Permission.READ)).isEmpty();
-    assertThat(f.store.allowsWithin(caller, "tenants/other", Permission.READ)).isFalse();
-    assertThat(f.store.allowsWithin(caller, "db", Permission.READ)).isFalse();
-    assertThat(f.store.paths("tenants/other/", f.store.state())).hasSize(1);
+    assertThat(f.store.keys().isOpen(held)).isFalse();
+    assertThat(f.store.keys().isOpen(other)).isTrue();
+    assertThat(f.store.policies().allowing(caller, "tenants/other/db", Permission.READ)).isEmpty();
+    assertThat(f.store.policies().allowsWithin(caller, "tenants/other", Permission.READ)).isFalse();
+    assertThat(f.store.policies().allowsWithin(caller, "db", Permission.READ)).isFalse();
+    assertThat(f.store.secrets().paths("tenants/other/", f.store.state())).hasSize(1);
     f.accept(f.encrypt(other, Mutation.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
         new PolicyText("^" + caller + "$", "^.*$", List.of(Permission.READ), PatternForm.INNER).encode())));
-    assertThat(f.store.allowsWithin(caller, "", Permission.READ)).as("by another tenant's policy").isTrue();
+    assertThat(f.store.policies().allowsWithin(caller, "", Permission.READ)).as("by another tenant's policy").isTrue();
 
     f.accept(f.encrypt(SYSTEM, sealed(1)));
-    assertThat(f.store.allowing(caller, path, Permission.READ)).as("the log says why").isEmpty();
-    assertThat(f.store.asOf(written).policies(held)).isEmpty();
-    assertThat(f.store.paths("tenants/held/", f.store.state())).isEmpty();
-    assertThat(f.store.skipped()).isZero();
+    assertThat(f.store.policies().allowing(caller, path, Permission.READ)).as("the log says why").isEmpty();
+    assertThat(f.store.history().asOf(written).policies(held)).isEmpty();
+    assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).isEmpty();
+    assertThat(f.store.unsealing().skippedEntries()).isZero();
 
     assertThat(take(key)).isTrue();
     f.accept(f.encrypt(SYSTEM, sealed(0)));
-    assertThat(f.store.allowing(caller, path, Permission.READ)).isPresent();
-    assertThat(f.store.paths("tenants/held/", f.store.state())).containsExactly(path);
+    assertThat(f.store.policies().allowing(caller, path, Permission.READ)).isPresent();
+    assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).containsExactly(path);
   }
 
   /** What is encrypted before the parts are known says nothing of them, and no limit of theirs would hold. */
@@ -214,7 +215,7 @@ class TenantHoldersTest {
     }
     RootRotationTest.rotateRoot(f, 9);
     assertThat(keysOfTheTenant()).hasSize(6).allMatch(WrappedKey::isHeld);
-    f.store.seal();
+    f.store.unsealing().seal();
     RootRotationTest.unsealByNext(f.store);
     assertThat(take(key)).isTrue();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":3}");
@@ -249,11 +250,11 @@ class TenantHoldersTest {
         new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(), List.of(tenant().life().holders().since())),
         tenant().last()), List.of())), new Refusal.TenantSealed());
     f.accept(f.encrypt(SYSTEM, sealed(0)));
-    assertThatThrownBy(() -> f.store.secret(held, "db")).as("by its holders alone").isInstanceOf(SealedException.class);
+    assertThatThrownBy(() -> f.store.secrets().find(held, "db")).as("by its holders alone").isInstanceOf(SealedException.class);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
 
     assertThat(take(key)).isTrue();
-    assertThatThrownBy(() -> f.store.secret(held, "db")).isInstanceOf(SealedException.class);
+    assertThatThrownBy(() -> f.store.secrets().find(held, "db")).isInstanceOf(SealedException.class);
     f.accept(f.encrypt(SYSTEM, sealed(0)));
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
   }

@@ -80,7 +80,7 @@ class TenantRotationTest {
       assertThat(all()).containsAllEntriesOf(before);
       f.accept(next.get());
       if (steps == 2) {
-        f.store.seal();
+        f.store.unsealing().seal();
         f.unseal(f.store);
       }
     }
@@ -92,29 +92,29 @@ class TenantRotationTest {
     assertThat(f.store.state().initialized().removed())
         .as("the old ciphertext is to be erased")
         .isEqualTo(tenant(pepsi).last());
-    f.store.seal();
+    f.store.unsealing().seal();
     f.unseal(f.store);
     assertThat(all()).containsAllEntriesOf(before);
-    assertThat(f.store.paths("tenants/pepsi/", f.store.state())).contains("tenants/pepsi/later");
+    assertThat(f.store.secrets().paths("tenants/pepsi/", f.store.state())).contains("tenants/pepsi/later");
   }
 
   @Test
   void aMomentBeforeTheRotationKnowsTheTenantAndOneBeforeItsCreationDoesNot() {
     long before = f.store.state().sequence();
     rotateWholly(pepsi, "pepsi");
-    assertThat(f.store.asOf(before).tenant("pepsi")).contains(pepsi);
-    assertThat(f.store.asOf(before).secret(pepsi, "secret0")).isPresent();
-    assertThat(f.store.asOf(tenant(pepsi).named()).tenant("pepsi")).contains(pepsi);
-    assertThat(f.store.asOf(tenant(pepsi).named() - 1).tenant("pepsi")).isEmpty();
+    assertThat(f.store.history().asOf(before).tenant("pepsi")).contains(pepsi);
+    assertThat(f.store.history().asOf(before).secret(pepsi, "secret0")).isPresent();
+    assertThat(f.store.history().asOf(tenant(pepsi).named()).tenant("pepsi")).contains(pepsi);
+    assertThat(f.store.history().asOf(tenant(pepsi).named() - 1).tenant("pepsi")).isEmpty();
   }
 
   @Test
   void encryptingAnewChangesNobodysRightsSoReadsUnderWayGoOn() {
     LogState view = f.store.state();
     rotateWholly(pepsi, "pepsi");
-    assertThat(f.store.hasPermissionsOf(view)).isTrue();
+    assertThat(f.store.policies().isUnchangedSince(view)).isTrue();
     f.accept(f.encrypt(SYSTEM, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
-    assertThat(f.store.hasPermissionsOf(view)).isFalse();
+    assertThat(f.store.policies().isUnchangedSince(view)).isFalse();
   }
 
   @Test
@@ -142,9 +142,9 @@ class TenantRotationTest {
       f.accept(f.store.control().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, ""));
     }
     f.unseal(f.store);
-    assertThat(f.store.policies(SYSTEM).all()).hasSize(1);
-    assertThat(f.store.tenant("pepsi")).hasValue(pepsi);
-    assertThat(f.store.descriptor(1)).isPresent();
+    assertThat(f.store.policies().of(SYSTEM).all()).hasSize(1);
+    assertThat(f.store.tenants().number("pepsi")).hasValue(pepsi);
+    assertThat(f.store.history().descriptor(1)).isPresent();
   }
 
   @Test
@@ -154,7 +154,7 @@ class TenantRotationTest {
     RootRotationTest.rotateRoot(f, 1);
     for (int i = 0; i < 2; i++) {
       assertThat(all()).containsKey("pepsi/secret0");
-      f.store.seal();
+      f.store.unsealing().seal();
       RootRotationTest.unsealByNext(f.store);
     }
     for (Optional<byte[]> next; (next = reencrypt(pepsi, 1000)).isPresent();) {
@@ -181,14 +181,14 @@ class TenantRotationTest {
         .isEqualTo(f.store.state().sequence());
     for (int i = 0; i < 2; i++) {
       assertThat(all()).containsAllEntriesOf(before);
-      assertThat(f.store.policies(SYSTEM).all()).isEmpty();
+      assertThat(f.store.policies().of(SYSTEM).all()).isEmpty();
       f.accept(f.store.control().recoveryShardsGiven(StoreFixture.ALICE));
       f.put(pepsi, "later", "{\"v\":\"new\"}");
-      f.store.seal();
+      f.store.unsealing().seal();
       f.unseal(f.store);
     }
     RootRotationTest.rotateRoot(f, 1);
-    f.store.seal();
+    f.store.unsealing().seal();
     RootRotationTest.unsealByNext(f.store);
     assertThat(all()).containsAllEntriesOf(before);
   }
@@ -351,7 +351,7 @@ class TenantRotationTest {
       Header header = f.store.log().requireEntry(sequence).header();
       List<String> told = new ArrayList<>();
       header.parts().forEach(part -> told.add(part.part() + HexFormat.of().formatHex(part.commitment())));
-      f.store.descriptor(sequence).ifPresent(opened -> told.add(opened.actor() + opened.path()));
+      f.store.history().descriptor(sequence).ifPresent(opened -> told.add(opened.actor() + opened.path()));
       all.put(sequence, told);
     }
     return all;

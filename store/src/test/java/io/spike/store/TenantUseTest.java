@@ -74,9 +74,9 @@ class TenantUseTest {
 
   /** What the heads say: the slow way, which needs no count. */
   private Use counted(int tenant) {
-    Use all = new Use(0, 0, 0, store.store.policies(tenant).all().size());
+    Use all = new Use(0, 0, 0, store.store.policies().of(tenant).all().size());
     for (int path = 0; path < PATHS; path++) {
-      Secret secret = store.store.secret(tenant, "p" + path).orElse(null);
+      Secret secret = store.store.secrets().find(tenant, "p" + path).orElse(null);
       if (secret != null) {
         List<Secret.Version> there = secret.versions().stream().filter(Secret.Version::hasValue).toList();
         long bytes = there.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()

@@ -74,11 +74,11 @@ class TimeTravelIT {
       assertThat(history).hasSizeGreaterThan(150);
       Seen previous = null;
       for (Seen seen : history) {
-        assertSame(f, seen, f.store.asOf(seen.sequence()));
-        assertThat(f.store.sequenceAt(seen.logTime(), f.store.state())).isEqualTo(seen.sequence());
+        assertSame(f, seen, f.store.history().asOf(seen.sequence()));
+        assertThat(f.store.history().sequenceAt(seen.logTime(), f.store.state())).isEqualTo(seen.sequence());
         if (previous != null) {
           for (long inside = previous.sequence() + 1; inside < seen.sequence(); inside++) {
-            assertSame(f, previous, f.store.asOf(inside));
+            assertSame(f, previous, f.store.history().asOf(inside));
           }
         }
         previous = seen;
@@ -116,13 +116,13 @@ class TimeTravelIT {
     Map<String, String> values = new TreeMap<>();
     for (int i = 0; i < 4; i++) {
       String path = "p" + i;
-      f.store.secret(0, path).ifPresent(secret -> secrets.put(path, secret));
+      f.store.secrets().find(0, path).ifPresent(secret -> secrets.put(path, secret));
       for (long version = 0; version < 12; version++) {
         values.put(path + "@" + version, f.value(0, path, version));
       }
     }
     return new Seen(f.store.state().sequence(), f.store.state().logTime(), secrets, values,
-        f.store.paths("", f.store.state()), f.store.tenant("pepsi").isPresent());
+        f.store.secrets().paths("", f.store.state()), f.store.tenants().number("pepsi").isPresent());
   }
 
   private static void assertSame(StoreFixture f, Seen seen, Past past) {
@@ -136,7 +136,7 @@ class TimeTravelIT {
       for (long version = 0; version < 12; version++) {
         String then = seen.values().get(path + "@" + version);
         Optional<Secret.Version> found = past.version(0, path, version);
-        Optional<String> value = found.flatMap(f.store::value).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        Optional<String> value = found.flatMap(f.store.secrets()::value).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         if (found.isPresent() && value.isEmpty()) {
           assertThat(then).as("a value destroyed since").isNotEmpty();
         } else {
@@ -155,7 +155,7 @@ class TimeTravelIT {
       f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.DeleteVersions(List.of()))));
       long last = f.store.state().sequence();
       assertThat(LongStream.rangeClosed(last - 3, last)
-          .map(sequence -> f.store.asOf(sequence).secret(0, "a").orElseThrow().maxVersions()))
+          .map(sequence -> f.store.history().asOf(sequence).secret(0, "a").orElseThrow().maxVersions()))
           .containsExactly(10L, 2L, 5L, 5L);
     }
   }
@@ -171,20 +171,20 @@ class TimeTravelIT {
       }
       long first = f.store.state().sequence() - 39;
       for (int i = 0; i < 40; i++) {
-        assertThat(f.store.sequenceAt(times.get(i), f.store.state())).isEqualTo(first + i);
-        assertThat(f.store.sequenceAt(times.get(i) + 500, f.store.state())).isEqualTo(first + i);
-        assertThat(f.store.sequenceAt(times.get(i) - 1, f.store.state())).isEqualTo(first + i - 1);
+        assertThat(f.store.history().sequenceAt(times.get(i), f.store.state())).isEqualTo(first + i);
+        assertThat(f.store.history().sequenceAt(times.get(i) + 500, f.store.state())).isEqualTo(first + i);
+        assertThat(f.store.history().sequenceAt(times.get(i) - 1, f.store.state())).isEqualTo(first + i - 1);
       }
-      assertThat(f.store.sequenceAt(0, f.store.state())).isZero();
-      assertThat(f.store.sequenceAt(Long.MAX_VALUE, f.store.state())).isEqualTo(first + 39);
+      assertThat(f.store.history().sequenceAt(0, f.store.state())).isZero();
+      assertThat(f.store.history().sequenceAt(Long.MAX_VALUE, f.store.state())).isEqualTo(first + 39);
     }
   }
 
   @Test
   void aPositionBeforeTheFirstEntryOrBehindTheLastIsRefused() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      assertThatThrownBy(() -> f.store.asOf(0)).hasMessage("sequence 0 is outside the applied range, 1 to 2");
-      assertThatThrownBy(() -> f.store.asOf(3)).hasMessage("sequence 3 is outside the applied range, 1 to 2");
+      assertThatThrownBy(() -> f.store.history().asOf(0)).hasMessage("sequence 0 is outside the applied range, 1 to 2");
+      assertThatThrownBy(() -> f.store.history().asOf(3)).hasMessage("sequence 3 is outside the applied range, 1 to 2");
     }
   }
 
@@ -198,7 +198,7 @@ class TimeTravelIT {
       long then = f.store.state().sequence();
       f.put(0, "long", "{}");
       AtomicInteger reads = new AtomicInteger();
-      Secret head = f.store.secret(0, "long").orElseThrow();
+      Secret head = f.store.secrets().find(0, "long").orElseThrow();
       SecretPast past = SecretPast.of(head, then, at -> counted(f, at, reads)).orElseThrow();
       assertThat(past.live(0).orElseThrow().number()).isEqualTo(500);
       assertThat(reads).as("for the current value").hasValue(1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Part;
@@ -80,7 +81,7 @@ class UnsealingTest {
     }
     try (EventStore store = EventStore.open(directory)) {
       SecretBytes key = SecretBytes.copyOf(root);
-      assertThatThrownBy(() -> store.unseal(key))
+      assertThatThrownBy(() -> store.unsealing().unseal(key))
           .hasMessageStartingWith("keys of entry " + started + " cannot be read");
       assertThatThrownBy(key::copy).hasMessageEndingWith("was closed");
     }

@@ -48,7 +48,7 @@ class VerifyDocumentTest {
   void rawEntriesAreReadAndCheckedByTheDocumentAlone() throws GeneralSecurityException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.createTenant("pepsi");
-      int pepsi = f.store.tenant("pepsi").orElseThrow();
+      int pepsi = f.store.tenants().number("pepsi").orElseThrow();
       f.accept(f.encrypt(pepsi, "my-request", StoreFixture.write("db/creds", "{\"user\":\"app\"}")));
       f.accept(f.encrypt(pepsi, Mutation.of("db/creds", new SecretCommand.DeleteVersions(List.of()))));
       f.accept(f.encrypt(0, new DenialMutation("x", "read", new AuditEvent.AccessDenied("nexus-1", 3, 7, 9))));

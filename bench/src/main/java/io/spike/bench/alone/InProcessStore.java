@@ -61,7 +61,7 @@ public final class InProcessStore implements AutoCloseable {
     InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
     for (byte[] entry : first) {
       inProcess.beginWith(entry);
-      if (!inProcess.store.isUnsealed()) {
+      if (!inProcess.store.unsealing().isUnsealed()) {
         inProcess.unseal();
       }
     }
@@ -76,7 +76,7 @@ public final class InProcessStore implements AutoCloseable {
   }
 
   private void unseal() {
-    if (!store.unseal(rootKey())) {
+    if (!store.unsealing().unseal(rootKey())) {
       throw new IllegalStateException("cannot unseal the store with its own root key");
     }
   }
@@ -106,7 +106,7 @@ public final class InProcessStore implements AutoCloseable {
    * @param clock of the encrypting node, in nanoseconds since 1970
    */
   public byte[] encrypt(int tenant, String request, long clock, Mutation mutation) {
-    return store.encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(), List.of(mutation));
+    return store.requests().encrypt(tenant, CALLER, request, clock + FIVE_MINUTES, store.state(), List.of(mutation));
   }
 
   /** Applies one Raft entry in {@link BatchFrame} format; returns its proposals' outcomes. */

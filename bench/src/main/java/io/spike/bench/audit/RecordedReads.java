@@ -103,7 +103,7 @@ final class RecordedReads implements AutoCloseable {
     Writer writer = writing.apply(inProcess);
     task = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE, NEXUS.toString(), _ -> mode());
     kept = new AccessJournal(inProcess.store(), journal, task, _ -> mode());
-    int tenant = inProcess.store().tenant("tenant-1").orElseThrow();
+    int tenant = inProcess.store().tenants().number("tenant-1").orElseThrow();
     for (int i = 0; i < SECRETS; i++) {
       inProcess.accept(BatchFrame.encode(InProcessStore.START, List.of(inProcess.encrypt(tenant, "put-" + i, InProcessStore.START,
           Mutation.of("secret-" + i, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
@@ -140,7 +140,7 @@ final class RecordedReads implements AutoCloseable {
       }
     });
     return new Router(List.of(api), Authenticator.CERTIFICATES,
-        new Authorizer(Roles.from(java.util.Map.of()), inProcess.store()::allowing, inProcess.store()::tenant), audit, _ -> {},
+        new Authorizer(Roles.from(java.util.Map.of()), inProcess.store().policies()::allowing, inProcess.store().tenants()::number), audit, _ -> {},
         new NodeState(self, List.of(self), inProcess.store(), InstantSource.system(), "", ""), reader::confirm);
   }
 

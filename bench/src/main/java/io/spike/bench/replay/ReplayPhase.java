@@ -104,11 +104,11 @@ public final class ReplayPhase {
       print("open-nanos", System.nanoTime() - begun);
       long heap = heap();
       begun = System.nanoTime();
-      if (!store.unseal(InProcessStore.rootKey())) {
+      if (!store.unsealing().unseal(InProcessStore.rootKey())) {
         throw new IllegalStateException("cannot unseal the store with its own root key");
       }
       print("unseal-nanos", System.nanoTime() - begun);
-      if (store.paths("", store.state()).size() != secrets) {
+      if (store.secrets().paths("", store.state()).size() != secrets) {
         throw new IllegalStateException("the unsealed store is missing some paths");
       }
       print("index-bytes", heap() - heap);
@@ -128,20 +128,20 @@ public final class ReplayPhase {
   private static void reads(EventStore store, int secrets) {
     int recent = Math.min(1000, secrets / 4);
     int changed = RaftLog.changed(secrets);
-    Past past = store.asOf(store.state().sequence() - recent);
+    Past past = store.history().asOf(store.state().sequence() - recent);
     long instant = store.state().logTime() - RaftLog.time(recent);
-    Read live = i -> store.secret(i % RaftLog.TENANTS, RaftLog.path(i)).flatMap(s -> s.live(0)).flatMap(store::value);
-    Read position = i -> past.version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store::value);
-    Read when = i -> store.asOf(store.sequenceAt(instant, store.state()))
-        .version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store::value);
+    Read live = i -> store.secrets().find(i % RaftLog.TENANTS, RaftLog.path(i)).flatMap(s -> s.live(0)).flatMap(store.secrets()::value);
+    Read position = i -> past.version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store.secrets()::value);
+    Read when = i -> store.history().asOf(store.history().sequenceAt(instant, store.state()))
+        .version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store.secrets()::value);
     compare("position", live, position, changed, secrets - recent);
     compare("instant", live, when, changed, secrets - recent);
     compare("changed", live, position, 0, changed);
     compare("changed-instant", live, when, 0, changed);
     SplittableRandom random = new SplittableRandom(2);
     long half = Math.max(1, RaftLog.time(secrets / 2));
-    Read any = i -> store.asOf(store.sequenceAt(instant - random.nextLong(half), store.state()))
-        .version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store::value);
+    Read any = i -> store.history().asOf(store.history().sequenceAt(instant - random.nextLong(half), store.state()))
+        .version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store.secrets()::value);
     compare("any-instant", live, any, 0, changed);
   }
 

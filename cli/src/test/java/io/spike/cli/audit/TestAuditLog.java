@@ -83,11 +83,11 @@ public final class TestAuditLog implements AutoCloseable {
             ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
                 Crypto.random(32), SUPERUSER));
       }
-      log.store.unseal(key.duplicate());
+      log.store.unsealing().unseal(key.duplicate());
     }
     log.propose(log.store.control().distributed(SUPERUSER, 1));
     log.append(0, new TenantMutation.CreateTenant("pepsi"));
-    int pepsi = log.store.tenant("pepsi").orElseThrow();
+    int pepsi = log.store.tenants().number("pepsi").orElseThrow();
     log.append(pepsi, write("db/creds"));
     log.append(0, write("über/<&>\u2028\"\\"));
     log.append(0,
@@ -107,11 +107,11 @@ public final class TestAuditLog implements AutoCloseable {
     for (byte[] batch : batches.subList(0, batches.size() - 2)) {
       fork.apply(batch);
     }
-    fork.store.unseal(store.rootKey().duplicate());
+    fork.store.unsealing().unseal(store.keys().rootKey().duplicate());
     fork.clock = clock;
     fork.count = count;
     for (String path : List.of("db/other", "db/another")) {
-      fork.append(store.tenant("pepsi").orElseThrow(), write(path));
+      fork.append(store.tenants().number("pepsi").orElseThrow(), write(path));
       fork.sign();
     }
     return fork;
@@ -122,7 +122,7 @@ public final class TestAuditLog implements AutoCloseable {
   }
 
   private void append(int tenant, Mutation mutation) throws IOException {
-    propose(store.encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(), List.of(mutation)));
+    propose(store.requests().encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(), List.of(mutation)));
   }
 
   private void sign() throws IOException {
@@ -205,14 +205,14 @@ public final class TestAuditLog implements AutoCloseable {
   /** Erases the tenant. */
   public void erase() throws IOException {
     upgrade();
-    append(0, Mutation.of("pepsi", new TenantEvent.TenantErased(store.tenant("pepsi").orElseThrow())));
+    append(0, Mutation.of("pepsi", new TenantEvent.TenantErased(store.tenants().number("pepsi").orElseThrow())));
     sign();
   }
 
   /** Logs operator actions on the tenant, and requests for its secrets. */
   public void addTenantActivity() throws IOException {
     upgrade();
-    int pepsi = store.tenant("pepsi").orElseThrow();
+    int pepsi = store.tenants().number("pepsi").orElseThrow();
     for (TenantSetting setting : List.of(TenantSetting.SUSPENDED, TenantSetting.SEALED,
         TenantSetting.CLOSED_TO_OPERATOR)) {
       for (long value : new long[]{1, 0}) {
@@ -227,7 +227,7 @@ public final class TestAuditLog implements AutoCloseable {
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
     propose(
-        store.encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN), "presented",
+        store.requests().encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN), "presented",
             clock + SECOND, store.state(), List.of(write("by-token"))));
     propose(store.accesses().propose(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
         new byte[0], new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
@@ -243,7 +243,7 @@ public final class TestAuditLog implements AutoCloseable {
       for (AuditQuery query : queries) {
         List<Found> found = new ArrayList<>();
         String tenant = query.tenant();
-        index.read().walk(new AuditFilter(tenant == null ? null : store.tenant(tenant).orElseThrow(), query.actor(),
+        index.read().walk(new AuditFilter(tenant == null ? null : store.tenants().number(tenant).orElseThrow(), query.actor(),
             query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
             query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to(),
             login -> LoginPattern.selects(query.login(), login)), null, 1000,
@@ -260,7 +260,7 @@ public final class TestAuditLog implements AutoCloseable {
 
   /** Logs two versions of a tenant policy, and its deletion. */
   public void addPolicyHistory() throws IOException {
-    int pepsi = store.tenant("pepsi").orElseThrow();
+    int pepsi = store.tenants().number("pepsi").orElseThrow();
     for (String path : List.of("^tenants/pepsi/old/", "^tenants/pepsi/new/")) {
       append(pepsi, Mutation.of("readers", new PolicyCommand.WritePolicy(OptionalLong.empty()),
           new PolicyText("^spiffe://spike.ist/app$", path, List.of(Permission.READ, Permission.PUT), PatternForm.FULL)
@@ -275,7 +275,7 @@ public final class TestAuditLog implements AutoCloseable {
     List<AuditHistory> pages = new ArrayList<>();
     for (long next = 1; next <= size(); next = pages.getLast().last() + 1) {
       pages.add(
-          new Prover(store).history(store.tenant("pepsi").orElseThrow(), checkpoints.getLast(), size(), next, max));
+          new Prover(store).history(store.tenants().number("pepsi").orElseThrow(), checkpoints.getLast(), size(), next, max));
     }
     return pages;
   }

@@ -70,7 +70,7 @@ public final class CheckpointTask implements AutoCloseable {
     switch (Outcome.decode(Await.on(raft.submit(store.control().checkpoint(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         LOG.debug("signed a checkpoint at position {}.{}", accepted.clusterEpoch(), accepted.sequence());
-        Await.on(store.await(accepted.sequence()), deadline);
+        Await.on(store.log().await(accepted.sequence()), deadline);
       }
       case Outcome.Refused refused -> LOG.debug("checkpoint rejected: {}", refused.refusal());
     }

@@ -1,18 +1,18 @@
 package io.spike.nexus.audit;
 
 import io.spike.nexus.access.DeniedException;
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunningTask;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.proposal.Caller;
-import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Refusal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,7 +106,7 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     try {
       commit(denial, place, deadline);
     } catch (SealedException e) {
-      if (place.tenant == SYSTEM || !store.isUnsealed()) {
+      if (place.tenant == SYSTEM || !store.unsealing().isUnsealed()) {
         throw e;
       }
       commit(denial, new Place(SYSTEM, denial.resource()), deadline);
@@ -128,13 +128,13 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   private Place place(Denial denial) {
     String root = denial.tenantRoot();
     // The lookup also fails fast on a node without keys; an uninitialized one would otherwise wait for a feature level.
-    Optional<Integer> tenant = store.tenant(root.isEmpty() ? "" : root.split("/", -1)[1]);
+    Optional<Integer> tenant = store.tenants().number(root.isEmpty() ? "" : root.split("/", -1)[1]);
     return tenant.map(number -> new Place(number, denial.resource().substring(root.length())))
         .orElseGet(() -> new Place(SYSTEM, denial.resource()));
   }
 
   private void fold() {
-    if (store.isUnsealed()) {
+    if (store.unsealing().isUnsealed()) {
       record();
     } else {
       keep();
@@ -207,7 +207,7 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     if (!folding.stop()) {
       return;
     }
-    if (store.isUnsealed()) {
+    if (store.unsealing().isUnsealed()) {
       Instant end = clock.instant().plus(CLOSE_DEADLINE);
       windows.flush(Clocks.nanos(clock), folded -> clock.instant().isBefore(end) && written(folded, CLOSE_DEADLINE));
     }

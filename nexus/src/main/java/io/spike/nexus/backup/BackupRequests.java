@@ -90,7 +90,7 @@ public final class BackupRequests {
       LOG.warn("{} started restoring a backup into this empty cluster", call.principal());
     }
     switch (Outcome.decode(Await.on(raft.submit(proposal, call.deadline()), call.deadline()))) {
-      case Outcome.Accepted accepted -> Await.on(store.await(accepted.sequence()), call.deadline());
+      case Outcome.Accepted accepted -> Await.on(store.log().await(accepted.sequence()), call.deadline());
       case Outcome.Refused(Refusal.NothingNew _, long _, long _) ->
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "backup chunk " + part.number() + " is out of order");
       case Outcome.Refused _ -> throw Failure.of(ErrorCode.ENTITY_EXISTS, store.state().cluster() == null

@@ -2,7 +2,7 @@ package io.spike.nexus.backup;
 
 import io.spike.api.Backoff;
 import io.spike.nexus.task.PeriodicTask;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

@@ -42,7 +42,7 @@ final class CallerKeys {
     if (TenantPath.NAME.matcher(name).matches()) {
       tenants.existingOrNew(call, name);
     }
-    Result<T> encrypted = reader.read(call, _ -> work.under(store.cipherKeys(tenants.known(name))));
+    Result<T> encrypted = reader.read(call, _ -> work.under(store.keys().cipherKeys(tenants.known(name))));
     onEncryption.accept(name);
     return encrypted;
   }
@@ -63,8 +63,8 @@ final class CallerKeys {
   /** Nothing decrypts for a tenant that does not exist. */
   private <T> Result<Optional<T>> open(Call call, Work<Optional<T>> work) throws Exception {
     return reader.read(call, _ -> {
-      Optional<Integer> tenant = store.tenant(call.principal().tenant());
-      return tenant.isEmpty() ? Optional.empty() : work.under(store.cipherKeys(tenant.get()));
+      Optional<Integer> tenant = store.tenants().number(call.principal().tenant());
+      return tenant.isEmpty() ? Optional.empty() : work.under(store.keys().cipherKeys(tenant.get()));
     });
   }
 }

@@ -38,13 +38,13 @@ public final class CipherKeyImport {
   public Result<Boolean> take(Call call, String name, byte[] key) throws Exception {
     reader.confirm(call.deadline());
     try (SecretBytes candidate = SecretBytes.copyOf(key)) {
-      if (store.isRootKey(candidate)) {
+      if (store.keys().isRootKey(candidate)) {
         throw Failure.badRequest("key is this cluster's root key and cannot be imported as a cipher key");
       }
     }
     int tenant = tenants.existingOrNew(call, name);
     LogPosition before = store.state().position();
-    if (store.cipherKeys(tenant).hasImported(key)) {
+    if (store.keys().cipherKeys(tenant).hasImported(key)) {
       return new Result<>(false, before);
     }
     return new Result<>(true,

@@ -62,7 +62,7 @@ public final class FeatureLevelTask implements AutoCloseable {
   private void raise(Instant deadline) throws Exception {
     switch (Outcome.decode(Await.on(raft.submit(store.control().featureLevel(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
-        Await.on(store.await(accepted.sequence()), deadline);
+        Await.on(store.log().await(accepted.sequence()), deadline);
         LOG.info("raised the feature level at position {}.{}", accepted.clusterEpoch(), accepted.sequence());
       }
       case Outcome.Refused refused -> LOG.debug("the feature level was already raised: {}", refused.refusal());

@@ -124,7 +124,7 @@ public final class NodeState {
   }
 
   public int skipped() {
-    return store.skipped();
+    return store.unsealing().skippedEntries();
   }
 
   /** The Raft status; empty before Raft runs. */
@@ -179,7 +179,7 @@ public final class NodeState {
     }
     return cluster.sealed()
         ? SealState.SEALED_BY_OPERATOR
-        : store.isUnsealed() ? SealState.UNSEALED : SealState.SEALED;
+        : store.unsealing().isUnsealed() ? SealState.UNSEALED : SealState.SEALED;
   }
 
   /** Why it cannot serve data now; empty when it can. */
@@ -244,7 +244,7 @@ public final class NodeState {
 
   public NodeStatus facts() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
-    return new NodeStatus(seal(), self.address().toString(), version, noteworthy(), keepers, store.isUnsealed(),
+    return new NodeStatus(seal(), self.address().toString(), version, noteworthy(), keepers, store.unsealing().isUnsealed(),
         FeatureLevel.NEWEST, zone, parts.free.getAsLong(), secondsUntilFull.getAsLong());
   }
 

@@ -137,7 +137,7 @@ public final class ComparisonTask implements AutoCloseable {
     Instant deadline = Instant.now().plus(RECORD);
     switch (Outcome.decode(Await.on(raft.submit(store.control().stateRoot(range), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
-        Await.on(store.await(accepted.sequence()), deadline);
+        Await.on(store.log().await(accepted.sequence()), deadline);
         LOG.debug("started a consistency check at position {}.{}", accepted.clusterEpoch(), accepted.sequence());
       }
       case Outcome.Refused refused -> LOG.debug("consistency check skipped: {}", refused.refusal());

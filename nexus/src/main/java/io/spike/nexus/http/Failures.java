@@ -12,7 +12,7 @@ import io.spike.nexus.log.PositionException;
 import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.model.UnavailableException;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.log.StoreClosedException;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;

@@ -131,12 +131,12 @@ public final class AuditTrail {
     if (name == null) {
       return null;
     }
-    int number = store.tenant(name).orElseThrow(() -> Failure.notFound("there is no such tenant"));
+    int number = store.tenants().number(name).orElseThrow(() -> Failure.notFound("there is no such tenant"));
     Tenant tenant = store.state().tenants().get(number);
     if (tenant != null) {
       TenantClosedException.requireKeys(tenant.state());
     }
-    if (!store.isOpen(number)) {
+    if (!store.keys().isOpen(number)) {
       throw Failure.notReady(Reason.SEALED,
           "this node does not have the tenant's keys yet; retry, or use another node");
     }
@@ -195,12 +195,12 @@ public final class AuditTrail {
 
   /** Starts one entry before the requested range, to show that none is missing at its start. */
   private long first(AuditFilter filter, LogState state) {
-    long before = filter.since() == 0 ? 1 : store.sequenceAt(filter.since() - 1, state);
+    long before = filter.since() == 0 ? 1 : store.history().sequenceAt(filter.since() - 1, state);
     return Math.max(1, Math.max(before, filter.from()));
   }
 
   private long last(AuditFilter filter, LogState state) {
-    long behind = filter.until() == 0 ? state.sequence() : store.sequenceAt(filter.until() - 1, state) + 1;
+    long behind = filter.until() == 0 ? state.sequence() : store.history().sequenceAt(filter.until() - 1, state) + 1;
     return Math.min(state.sequence(), filter.to() == 0 ? behind : Math.min(behind, filter.to()));
   }
 
@@ -261,9 +261,9 @@ public final class AuditTrail {
   }
 
   private String tenant(Indexed record) {
-    return !record.target().isEmpty() && store.tenant(record.target()).isPresent()
+    return !record.target().isEmpty() && store.tenants().number(record.target()).isPresent()
         ? record.target()
-        : store.tenantName(record.tenant()).orElse("");
+        : store.tenants().name(record.tenant()).orElse("");
   }
 
   /** The page token, which must not reveal a record that the caller may not see. */
@@ -273,7 +273,7 @@ public final class AuditTrail {
     }
     byte[] place = ByteBuffer.allocate(8 + 8 + 4).putLong(last.time()).putLong(last.sequence()).putInt(last.ordinal())
         .array();
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(store.cipherKeys(0).encrypt(place));
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(store.keys().cipherKeys(0).encrypt(place));
   }
 
   Indexed.@Nullable Place place(String next) throws Failure {
@@ -281,7 +281,7 @@ public final class AuditTrail {
       return null;
     }
     try {
-      ByteBuffer place = ByteBuffer.wrap(store.cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(next), 0)
+      ByteBuffer place = ByteBuffer.wrap(store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(next), 0)
           .orElseThrow(IllegalArgumentException::new));
       return new Indexed.Place(place.getLong(), place.getLong(), place.getInt());
     } catch (IllegalArgumentException _) {

@@ -80,7 +80,7 @@ final class Coverage {
 
   /** The gap of a tenant whose entries do not decrypt on this node; empty if they do. */
   Optional<AuditGap> ifClosed(int tenant) {
-    return store.isOpen(tenant)
+    return store.keys().isOpen(tenant)
         ? Optional.empty()
         : Optional.ofNullable(store.state().tenants().get(tenant)).map(this::closed);
   }
@@ -94,7 +94,7 @@ final class Coverage {
     if (!named.isEmpty()) {
       // Requests that failed because the tenant had no keys are in the system tenant.
       Set<Integer> tenants = new TreeSet<>(filter.outcome().equals(AuditFilter.DONE) ? Set.of() : Set.of(SYSTEM));
-      store.tenant(named).ifPresent(tenants::add);
+      store.tenants().number(named).ifPresent(tenants::add);
       return tenants;
     }
     return isOfSystemSecrets(filter, start) ? List.of(SYSTEM) : new TreeSet<>(state.tenants().keySet());
@@ -105,7 +105,7 @@ final class Coverage {
     boolean ofSecrets = AuditFilter.isWord("secret", filter.operation());
     return filter.path().isEmpty()
         ? ofSecrets && !"tenants/".startsWith(start) && !start.startsWith("tenants/")
-        : ofSecrets || (filter.operation().isEmpty() && start.contains("/") && store.secret(SYSTEM, start).isPresent());
+        : ofSecrets || (filter.operation().isEmpty() && start.contains("/") && store.secrets().find(SYSTEM, start).isPresent());
   }
 
   private boolean existedDuring(Tenant tenant, AuditFilter filter) {
@@ -198,7 +198,7 @@ final class Coverage {
   }
 
   private String name(int tenant) {
-    return store.tenantName(tenant).orElse("#" + Integer.toUnsignedString(tenant));
+    return store.tenants().name(tenant).orElse("#" + Integer.toUnsignedString(tenant));
   }
 
   private String describe(int tenant) {

@@ -14,8 +14,8 @@ import io.spike.nexus.log.OwnEntries;
 import io.spike.nexus.log.Reader;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
-import io.spike.store.SealedException;
 import io.spike.store.codec.EntryCodec;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
@@ -90,8 +90,8 @@ public final class Differences {
       case AsOf.At(Position position) ->
         position.sequence() == 0 ? 0 : reader.asOf(view, position).sequence();
       case AsOf.When(var instant) -> {
-        long found = store.sequenceAt(Clocks.nanos(instant), view);
-        yield found == 0 ? 0 : store.asOf(found).sequence();
+        long found = store.history().sequenceAt(Clocks.nanos(instant), view);
+        yield found == 0 ? 0 : store.history().asOf(found).sequence();
       }
     };
   }
@@ -194,12 +194,12 @@ public final class Differences {
       return "";
     }
     try {
-      Past past = store.asOf(sequence);
+      Past past = store.history().asOf(sequence);
       return subject == Subject.SECRET
           ? past.version(tenant, path, 0).map(version -> "version " + version.number()).orElse("")
           : past.policy(tenant, path).map(Differences::words).orElse("");
     } catch (SealedException e) {
-      if (!store.isUnsealed()) {
+      if (!store.unsealing().isUnsealed()) {
         throw e;
       }
       return CLOSED;

@@ -1,15 +1,14 @@
 package io.spike.nexus.inspect;
 
-import java.util.Locale;
 import io.spike.api.LogEntry;
 import io.spike.api.Position;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.checkpoint.LogEvent;
 import io.spike.store.cluster.ClusterEvent;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
@@ -17,8 +16,8 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.PartInfo;
 import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.merkle.TreeHash;
-import io.spike.store.node.NodeEvent;
 import io.spike.store.metadata.MetadataEvent;
+import io.spike.store.node.NodeEvent;
 import io.spike.store.policy.PolicyEvent;
 import io.spike.store.scope.ScopeEvent;
 import io.spike.store.secret.SecretEvent;
@@ -28,6 +27,7 @@ import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ final class EntryDescriber {
 
   private boolean isOpen(int tenant) {
     try {
-      return store.isOpen(tenant);
+      return store.keys().isOpen(tenant);
     } catch (SealedException _) {
       return false;
     }
@@ -77,7 +77,7 @@ final class EntryDescriber {
     Header header = entry.header();
     return new LogEntry(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
         Clocks.instant(header.stamp()), Integer.toUnsignedLong(header.tenant()),
-        store.isUnsealed() ? store.tenantName(header.tenant()).orElse(null) : null, header.kind().label(),
+        store.unsealing().isUnsealed() ? store.tenants().name(header.tenant()).orElse(null) : null, header.kind().label(),
         header.version(), header.generation(),
         header.previous(), header.ordinal(), header.count(), stored.length,
         HexFormat.of().formatHex(TreeHash.leaf(stored)), facts(entry.event()), hex(header.stream()),
@@ -94,11 +94,11 @@ final class EntryDescriber {
   }
 
   private LogEntry.@Nullable Descriptor descriptor(long sequence) {
-    if (!store.isUnsealed()) {
+    if (!store.unsealing().isUnsealed()) {
       return null;
     }
     try {
-      return store.descriptor(sequence).map(d -> new LogEntry.Descriptor(d.actor(), d.path(), d.policy(), d.reason(),
+      return store.history().descriptor(sequence).map(d -> new LogEntry.Descriptor(d.actor(), d.path(), d.policy(), d.reason(),
           d.clientAddress(), d.operation(), d.presenter(), d.login())).orElse(null);
     } catch (SealedException _) {
       return null;

@@ -63,7 +63,7 @@ final class Exports {
   private Collection<SummedUse> given(TenantPath place, Collection<Indexed> exports) {
     record Kind(String actor, long version) {}
     Map<Kind, SummedUse> given = new HashMap<>();
-    Optional<Integer> tenant = store.tenant(place.tenant());
+    Optional<Integer> tenant = store.tenants().number(place.tenant());
     Optional<Secret> then = Optional.empty();
     long readAt = 0;
     for (Indexed export : tenant.isEmpty() ? List.<Indexed>of() : exports) {
@@ -71,7 +71,7 @@ final class Exports {
       long sequence = export.place().sequence();
       // Most secrets do not change between two exports.
       if (sequence > readAt || then.filter(secret -> secret.last() > sequence).isPresent()) {
-        then = store.asOf(sequence).secret(tenant.get(), place.path());
+        then = store.history().asOf(sequence).secret(tenant.get(), place.path());
         readAt = sequence;
       }
       then.map(Secret::versions).orElse(List.of())

@@ -53,8 +53,8 @@ final class Exposure {
 
   /** The current state of each of the {@code known} versions of the secret at a SPIKE path. */
   Map<Long, Found> of(String path, Set<Long> known) {
-    Optional<Secret> secret = TenantPath.find(path).flatMap(place -> store.tenant(place.tenant()).filter(store::isOpen)
-        .flatMap(tenant -> store.secret(tenant, place.path()))).filter(Secret::isLive);
+    Optional<Secret> secret = TenantPath.find(path).flatMap(place -> store.tenants().number(place.tenant()).filter(store.keys()::isOpen)
+        .flatMap(tenant -> store.secrets().find(tenant, place.path()))).filter(Secret::isLive);
     Map<Long, Found> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {
@@ -112,7 +112,7 @@ final class Exposure {
 
   /** Of the version that an entry wrote; empty if its value was destroyed or pruned. */
   private Optional<Digests> digests(long entry) {
-    return store.value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> {
+    return store.secrets().value(new Secret.Version(0, entry, 0, 0, 0)).map(json -> {
       Map<String, Set<ByteBuffer>> byKey = new TreeMap<>();
       try {
         values.forEach(json, (key, text) -> {

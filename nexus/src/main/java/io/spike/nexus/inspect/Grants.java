@@ -47,7 +47,7 @@ public final class Grants {
   }
 
   private int owner(Indexed record) {
-    int tenant = record.tenant() != SYSTEM ? record.tenant() : store.tenant(record.target()).orElse(SYSTEM);
+    int tenant = record.tenant() != SYSTEM ? record.tenant() : store.tenants().number(record.target()).orElse(SYSTEM);
     Optional<PolicySet> system = tenant == SYSTEM ? Optional.empty() : alone(SYSTEM, record);
     if (system.isEmpty()) {
       return tenant;
@@ -61,7 +61,7 @@ public final class Grants {
   /** The system tenant's policies are checked first, except in a tenant that is closed to operators. */
   private boolean applied(ActivePolicy system, int tenant, Indexed record) {
     long sequence = record.place().sequence();
-    return store.asOf(sequence).policy(SYSTEM, system.name()).filter(then -> then.version() == system.version())
+    return store.history().asOf(sequence).policy(SYSTEM, system.name()).filter(then -> then.version() == system.version())
         .isPresent()
         && Optional.ofNullable(store.state().tenants().get(tenant)).filter(head -> SettingPast
             .of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, store.log()::requireEntry).value() != 0).isEmpty();
@@ -70,9 +70,9 @@ public final class Grants {
   private Optional<PolicySet> alone(int tenant, Indexed record) {
     return known.computeIfAbsent(new Rule(tenant, record.what().policy()), rule -> {
       Matcher parts = RULE.matcher(rule.text);
-      return parts.matches() && store.isOpen(tenant)
-          ? store.policyVersion(tenant, parts.group(1), Long.parseLong(parts.group(2)), store.state().sequence())
-              .map(policy -> PolicySet.of(store.tenantName(tenant).orElse(""), List.of(policy)))
+      return parts.matches() && store.keys().isOpen(tenant)
+          ? store.policies().version(tenant, parts.group(1), Long.parseLong(parts.group(2)), store.state().sequence())
+              .map(policy -> PolicySet.of(store.tenants().name(tenant).orElse(""), List.of(policy)))
           : Optional.empty();
     });
   }

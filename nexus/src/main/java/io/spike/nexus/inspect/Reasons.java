@@ -78,15 +78,15 @@ public final class Reasons {
     List<WhyAnswer.Near> near = new ArrayList<>();
     WhyAnswer.@Nullable Lost lost = null;
     boolean allowedNow = false;
-    Optional<AuditGap> closed = store.tenant(denial.target()).flatMap(new Coverage(store)::ifClosed);
+    Optional<AuditGap> closed = store.tenants().number(denial.target()).flatMap(new Coverage(store)::ifClosed);
     if (wanted.isPresent() && closed.isEmpty() && !Authorizer.isDueToToken(what.policy())) {
-      store.asOf(sequence).explain(what.actor(), what.path(), wanted.get()).near().stream()
+      store.history().asOf(sequence).explain(what.actor(), what.path(), wanted.get()).near().stream()
           .filter(each -> mayKnow(call, each.policy().sequence())).map(this::near).forEach(near::add);
-      lost = store.lost(what.actor(), what.path(), wanted.get(), sequence)
+      lost = store.policies().lastRevocation(what.actor(), what.path(), wanted.get(), sequence)
           .filter(right -> mayKnow(call, right.ended())).map(this::lost).orElse(null);
       Principal caller = authorizer.principal(SpiffeId.parse(what.actor()));
       allowedNow = authorizer.authorize(caller, what.path(), wanted.get(),
-          store::allowing) instanceof AuthorizationDecision.Allowed
+          store.policies()::allowing) instanceof AuthorizationDecision.Allowed
           && (!what.policy().equals(WorkloadBinding.DENIAL)
               || WorkloadBinding.admits(caller, bindings.of(what.path(), Permission.READ)));
     }
@@ -97,7 +97,7 @@ public final class Reasons {
   private boolean mayKnow(Call call, long sequence) {
     Optional<String> tenant = call.principal().scope().map(Scope::tenant);
     return tenant.isEmpty()
-        || store.tenant(tenant.get()).equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
+        || store.tenants().number(tenant.get()).equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
   }
 
   private WhyAnswer.Near near(Explanation.Near near) {
@@ -119,7 +119,7 @@ public final class Reasons {
   }
 
   private String author(long sequence) {
-    return store.descriptor(sequence).map(OpenedDescriptor::actor).orElse("");
+    return store.history().descriptor(sequence).map(OpenedDescriptor::actor).orElse("");
   }
 
   private Position position(long sequence) {

@@ -176,7 +176,7 @@ public final class SecretUses {
     /** The worst state among all versions that an actor exported from the tenant at {@code root}. */
     private State worstExported(String root, String actor) {
       Set<State> states = EnumSet.of(State.GONE);
-      store.anyPath(root, path -> {
+      store.secrets().anyPath(root, path -> {
         exposure.of(path, versions(exports.of(path, actor::equals))).values().forEach(each -> states.add(each.state()));
         return states.contains(State.CURRENT);
       });
@@ -208,7 +208,7 @@ public final class SecretUses {
   }
 
   private boolean mayRead(String actor, String path) {
-    return allowed(authorizer, actor, path, Permission.READ, store::allowing, bindings.of(path, Permission.READ))
+    return allowed(authorizer, actor, path, Permission.READ, store.policies()::allowing, bindings.of(path, Permission.READ))
         .isPresent();
   }
 
@@ -269,8 +269,8 @@ public final class SecretUses {
     if (setting(tenant, TenantSetting.CLOSED_TO_OPERATOR, view.position().sequence()) == 0) {
       sets.put("", PolicySet.of("", view.policies(SYSTEM)));
     }
-    if (tenant != SYSTEM && store.isOpen(tenant)) {
-      String name = store.tenantName(tenant).orElseThrow();
+    if (tenant != SYSTEM && store.keys().isOpen(tenant)) {
+      String name = store.tenants().name(tenant).orElseThrow();
       sets.put(name, PolicySet.of(name, view.policies(tenant)));
     }
     return sets;
@@ -292,7 +292,7 @@ public final class SecretUses {
     return new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), new Authorizer.TenantLookup() {
       @Override
       public Optional<Integer> number(String name) {
-        return store.tenant(name);
+        return store.tenants().number(name);
       }
 
       @Override

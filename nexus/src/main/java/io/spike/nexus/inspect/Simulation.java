@@ -72,8 +72,8 @@ public final class Simulation {
 
   private Authorizer.PolicyLookup changed(Call call, Change change, LogState view) throws Failure {
     String name = call.principal().scope().map(Scope::tenant).orElse("");
-    int own = store.tenant(name).orElseThrow(() -> Failure.notFound("there is no such tenant"));
-    PolicySet set = store.policies(own);
+    int own = store.tenants().number(name).orElseThrow(() -> Failure.notFound("there is no such tenant"));
+    PolicySet set = store.policies().of(own);
     List<ActivePolicy> written = new ArrayList<>();
     for (PolicyDraft draft : change.written) {
       long version = set.policy(draft.name()).map(ActivePolicy::version).orElse(0L) + 1;
@@ -90,13 +90,13 @@ public final class Simulation {
     }
     PolicySet then = set;
     return (caller, path, wanted) -> {
-      int tenant = TenantPath.find(path).flatMap(place -> store.tenant(place.tenant())).orElse(SYSTEM);
+      int tenant = TenantPath.find(path).flatMap(place -> store.tenants().number(place.tenant())).orElse(SYSTEM);
       Optional<ActivePolicy> system = isClosed(tenant)
           ? Optional.empty()
-          : (own == SYSTEM ? then : store.policies(SYSTEM)).allowing(caller, path, wanted);
+          : (own == SYSTEM ? then : store.policies().of(SYSTEM)).allowing(caller, path, wanted);
       return system.isPresent() || tenant == SYSTEM
           ? system
-          : (own == tenant ? then : store.policies(tenant)).allowing(caller, path, wanted);
+          : (own == tenant ? then : store.policies().of(tenant)).allowing(caller, path, wanted);
     };
   }
 
@@ -142,7 +142,7 @@ public final class Simulation {
       }
       var who = authorizer.principal(SpiffeId.parse(what.actor()));
       String path = Grants.authorizedPath(what);
-      AuthorizationDecision now = authorizer.authorize(who, path, wanted, store::allowing);
+      AuthorizationDecision now = authorizer.authorize(who, path, wanted, store.policies()::allowing);
       AuthorizationDecision later = authorizer.authorize(who, path, wanted, then);
       if (now instanceof AuthorizationDecision.Allowed == later instanceof AuthorizationDecision.Allowed
           || (!what.operation().equals(Operation.SECRET_METADATA.word())

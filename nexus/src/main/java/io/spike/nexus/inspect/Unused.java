@@ -67,8 +67,8 @@ public final class Unused {
   private List<UnusedAnswer.Unused> policies(@Nullable Integer confined, IndexReader found, ReadView view, long since) {
     List<UnusedAnswer.Unused> unused = new ArrayList<>();
     for (int tenant : confined == null ? new TreeSet<>(store.state().tenants().keySet()) : List.of(confined)) {
-      String owner = store.tenantName(tenant).filter(name -> !name.isEmpty()).map(name -> name + "/").orElse("");
-      for (ActivePolicy policy : store.isOpen(tenant) ? view.policies(tenant) : List.<ActivePolicy>of()) {
+      String owner = store.tenants().name(tenant).filter(name -> !name.isEmpty()).map(name -> name + "/").orElse("");
+      for (ActivePolicy policy : store.keys().isOpen(tenant) ? view.policies(tenant) : List.<ActivePolicy>of()) {
         long used = found.granted(tenant, policy.toString());
         if (isUnused(policy.updated(), used, since)) {
           unused.add(new UnusedAnswer.Unused(owner + policy.name(), Clocks.instant(policy.updated()), instant(used)));

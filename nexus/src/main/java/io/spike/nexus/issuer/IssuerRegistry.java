@@ -8,7 +8,7 @@ import io.spike.identity.Roles;
 import io.spike.nexus.access.TenantClosedException;
 import io.spike.nexus.call.Failure;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.tenant.Tenant;
 import java.time.InstantSource;
@@ -47,7 +47,7 @@ public final class IssuerRegistry {
    * @throws TenantClosedException if the tenant is sealed, so that its issuers cannot be decrypted
    */
   public Optional<TrustedIssuer> find(String tenant, String name) throws TenantClosedException {
-    Optional<Integer> number = store.tenant(tenant);
+    Optional<Integer> number = store.tenants().number(tenant);
     Tenant record = number.map(store.state().tenants()::get).orElse(null);
     if (record == null || record.state() == Tenant.State.ERASED) {
       return Optional.empty();
@@ -76,7 +76,7 @@ public final class IssuerRegistry {
 
   /** A sealed tenant counts if it has any issuer, because a stolen login could be used once it is unsealed. */
   private boolean mayHaveOtherProvider(int tenant, Issuer issuer) {
-    return store.isOpen(tenant)
+    return store.keys().isOpen(tenant)
         ? list(tenant).stream()
             .filter(other -> !(other.tenant().equals(issuer.tenant()) && other.name().equals(issuer.name())))
             .anyMatch(other -> ProviderTrust.hasOtherProvider(other, issuer))
@@ -124,7 +124,7 @@ public final class IssuerRegistry {
     Set<KeyLocation> locations = new HashSet<>();
     for (int tenant : store.state().tenants().keySet()) {
       try {
-        for (long entry : store.isUnsealed() && store.isOpen(tenant)
+        for (long entry : store.unsealing().isUnsealed() && store.keys().isOpen(tenant)
             ? store.issuers().entries(tenant)
             : List.<Long>of()) {
           KeyLocation.of(at(entry).definition()).ifPresent(locations::add);

@@ -90,7 +90,7 @@ public final class Issuers {
         return new Result<>(wanted.with(wanted.roles(), written.sequence()), written);
       } catch (RefusedException e) {
         // After an earlier attempt of this request, or another writer, the issuer may already be as wanted.
-        Await.on(store.await(e.sequence()), call.deadline());
+        Await.on(store.log().await(e.sequence()), call.deadline());
         if (!(e.refusal() instanceof Refusal.VersionConflict || e.refusal() instanceof Refusal.RequestReused)
             || store.issuers().head(tenant, draft.name()).equals(head)) {
           throw e;
@@ -210,7 +210,7 @@ public final class Issuers {
     SortedSet<String> names = new TreeSet<>();
     for (String tenant : List.of(namespace, "")) {
       // A tenant's pilot is authorized for the system's path too, which then stands for its own tenant.
-      if (tenantOf(call, tenant).equals(tenant) && store.tenant(tenant).isPresent()
+      if (tenantOf(call, tenant).equals(tenant) && store.tenants().number(tenant).isPresent()
           && call.permissions().wouldAllow(Operation.ISSUER_LIST, IssuerNames.resource(tenant, ""), store.state())) {
         registry.list(withKeys(tenant)).forEach(issuer -> names.add(issuer.name()));
       }

@@ -50,7 +50,7 @@ public final class AccessJournal implements Audit.Responses {
             answer.caller().address(), answer.request(), time, answer.outcome(), answer.version(), 1, time,
             answer.caller().presenter(), answer.caller().login()));
     Waiting waiting = journal.append(record.tenant(), record.encrypted());
-    if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.isUnsealed()) {
+    if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.unsealing().isUnsealed()) {
       task.bringNow(waiting, answer.deadline().plus(GRACE));
     }
   }

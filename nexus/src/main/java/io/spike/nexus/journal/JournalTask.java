@@ -1,21 +1,21 @@
 package io.spike.nexus.journal;
 
-import io.spike.store.tenant.Tenant;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.task.PeriodicTask;
-import io.spike.nexus.task.RunningTask;
-import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.log.Await;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.task.PeriodicTask;
+import io.spike.nexus.task.RunCondition;
+import io.spike.nexus.task.RunningTask;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
 import io.spike.store.audit.AccessHead;
 import io.spike.store.audit.AccessRecord;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.tenant.Tenant;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,7 +173,7 @@ public final class JournalTask implements AutoCloseable {
       closed.remove(tenant);
       return true;
     } catch (SealedException e) {
-      if (!store.isUnsealed()) {
+      if (!store.unsealing().isUnsealed()) {
         throw e;
       }
       Instant since = closed.computeIfAbsent(tenant, _ -> {
@@ -298,14 +298,14 @@ public final class JournalTask implements AutoCloseable {
         return;
       }
       running.wake();
-      Await.on(store.await(next), deadline);
+      Await.on(store.log().await(next), deadline);
     }
   }
 
   /** Submits the remaining records if that is quick; otherwise the next start does. */
   @Override
   public void close() throws InterruptedException {
-    if (!running.stop() || !store.isUnsealed()) {
+    if (!running.stop() || !store.unsealing().isUnsealed()) {
       return;
     }
     Instant deadline = clock.instant().plus(CLOSE_DEADLINE);

@@ -49,7 +49,7 @@ final class MetadataQuota {
     try {
       Outcome outcome = checked(tenant, mutations, proposal, deadline, submit);
       if (outcome instanceof Outcome.Accepted accepted) {
-        Await.on(store.await(accepted.sequence() + mutations.size() - 1), deadline);
+        Await.on(store.log().await(accepted.sequence() + mutations.size() - 1), deadline);
       }
       return outcome;
     } finally {

@@ -22,7 +22,7 @@ public final class OwnEntries {
 
   /**
    * The filter for {@code principal}, using the store's current tenants. Matching a scope needs the tenant's keys;
-   * without them the predicate throws {@link io.spike.store.SealedException}.
+   * without them the predicate throws {@link io.spike.store.crypto.SealedException}.
    *
    * @throws TenantClosedException if the scope's tenant is sealed or erased
    */
@@ -32,7 +32,7 @@ public final class OwnEntries {
       return _ -> true;
     }
     Scope scope = confined.get();
-    Optional<Integer> number = store.tenant(scope.tenant());
+    Optional<Integer> number = store.tenants().number(scope.tenant());
     Predicate<Entry> ofTenant = entry -> number.isPresent()
         && (isOf(number.get(), entry) || isAbout(number.get(), entry));
     if (!scope.isPart()) {
@@ -60,7 +60,7 @@ public final class OwnEntries {
 
   private static boolean isInside(Scope scope, Entry entry, EventStore store) {
     return entry.header().kind().subject() == Subject.SECRET
-        && store.descriptor(entry.header().sequence())
+        && store.history().descriptor(entry.header().sequence())
             .filter(opened -> scope.covers("tenants/" + scope.tenant() + "/" + opened.path())).isPresent();
   }
 }

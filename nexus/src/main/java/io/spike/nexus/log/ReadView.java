@@ -45,40 +45,40 @@ public final class ReadView {
 
   /** The number of the tenant of this name; empty where there was none. */
   public Optional<Integer> tenant(String name) {
-    return past == null ? store.tenant(name) : past.tenant(name);
+    return past == null ? store.tenants().number(name) : past.tenant(name);
   }
 
   public Optional<Secret> secret(int tenant, String path) {
-    return past == null ? store.secret(tenant, path) : past.secret(tenant, path);
+    return past == null ? store.secrets().find(tenant, path) : past.secret(tenant, path);
   }
 
   /** The readable version with this number (0 for current); empty also if the secret did not exist. */
   public Optional<Secret.Version> version(int tenant, String path, long number) {
     return past == null
-        ? store.secret(tenant, path).flatMap(secret -> secret.live(number))
+        ? store.secrets().find(tenant, path).flatMap(secret -> secret.live(number))
         : past.version(tenant, path, number);
   }
 
   /** The SPIKE paths of all secrets that begin with {@code prefix}, in order. */
   public List<String> paths(String prefix) {
-    return past == null ? store.paths(prefix, state) : past.paths(prefix);
+    return past == null ? store.secrets().paths(prefix, state) : past.paths(prefix);
   }
 
   /** The first SPIKE path that begins with {@code prefix} and is not before {@code from}. */
   public Optional<String> firstPath(String prefix, String from) {
-    return past == null ? store.firstPath(prefix, from, state) : past.firstPath(prefix, from);
+    return past == null ? store.secrets().firstPath(prefix, from, state) : past.firstPath(prefix, from);
   }
 
   public List<ActivePolicy> policies(int tenant) {
-    return past == null ? store.policies(tenant).all() : past.policies(tenant);
+    return past == null ? store.policies().of(tenant).all() : past.policies(tenant);
   }
 
   public Optional<ActivePolicy> policy(int tenant, String name) {
-    return past == null ? store.policies(tenant).policy(name) : past.policy(tenant, name);
+    return past == null ? store.policies().of(tenant).policy(name) : past.policy(tenant, name);
   }
 
   /** Which policy allowed an access, or which nearly matched. */
   public Explanation explain(String caller, String path, Permission wanted) {
-    return past == null ? store.explain(caller, path, wanted) : past.explain(caller, path, wanted);
+    return past == null ? store.policies().explain(caller, path, wanted) : past.explain(caller, path, wanted);
   }
 }

@@ -74,13 +74,13 @@ public final class Reader {
       call.permissions().on(state);
       ReadView view = new ReadView(store, state, past(state, call.mode()));
       T found = reading.on(view);
-      if (store.hasPermissionsOf(state, call.permissions().access().resource())) {
+      if (store.policies().isUnchangedSince(state, call.permissions().access().resource())) {
         return new Result<>(found, view.position());
       }
       discard(found);
       call.restarts();
       // Permissions change only through a log entry.
-      Await.on(store.await(state.sequence() + 1), call.deadline());
+      Await.on(store.log().await(state.sequence() + 1), call.deadline());
     }
   }
 
@@ -122,7 +122,7 @@ public final class Reader {
     if (!isKept(store.state(), position)) {
       throw lost(position);
     }
-    CompletableFuture<@Nullable Void> held = store.await(position.sequence());
+    CompletableFuture<@Nullable Void> held = store.log().await(position.sequence());
     try {
       Await.on(held, deadline);
     } catch (TimeoutException _) {
@@ -167,7 +167,7 @@ public final class Reader {
     if (position.sequence() == 0) {
       throw new PositionException(Why.OUTSIDE, "position " + position + " is before the first entry");
     }
-    return store.asOf(position.sequence());
+    return store.history().asOf(position.sequence());
   }
 
   private static boolean isKept(LogState view, Position position) {
@@ -179,11 +179,11 @@ public final class Reader {
     if (nanos > Math.max(view.logTime(), Clocks.nanos(clock)) + CLOCK_DIFFERENCE) {
       throw new PositionException(Why.OUTSIDE, "time " + instant + " is in the future");
     }
-    long sequence = store.sequenceAt(nanos, view);
+    long sequence = store.history().sequenceAt(nanos, view);
     if (sequence == 0) {
       throw new PositionException(Why.OUTSIDE, "time " + instant + " is before the first entry");
     }
-    return store.asOf(sequence);
+    return store.history().asOf(sequence);
   }
 
   private static PositionException lost(Position position) {

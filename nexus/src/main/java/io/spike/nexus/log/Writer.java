@@ -89,7 +89,7 @@ public final class Writer {
    * @throws RefusedException if the log rejected the write permanently
    * @throws io.spike.raft.model.UnavailableException if the cluster is unavailable or the outcome is unknown
    * @throws TimeoutException if the deadline passed; the outcome is unknown
-   * @throws io.spike.store.SealedException if this node is sealed
+   * @throws io.spike.store.crypto.SealedException if this node is sealed
    */
   public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline, Judge authorize)
       throws Exception {
@@ -102,9 +102,9 @@ public final class Writer {
       long bound = validUntil;
       Outcome outcome = mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? numbers.next(number -> submission.apply(
-              store.encrypt(authorized.tenant, authorized.caller, requestId, bound, view, number, mutations), deadline))
+              store.requests().encrypt(authorized.tenant, authorized.caller, requestId, bound, view, number, mutations), deadline))
           : submit(authorized.tenant, mutations,
-              store.encrypt(authorized.tenant, authorized.caller, requestId, bound, view, mutations),
+              store.requests().encrypt(authorized.tenant, authorized.caller, requestId, bound, view, mutations),
               deadline);
       switch (outcome) {
         case Outcome.Accepted accepted -> {
@@ -132,7 +132,7 @@ public final class Writer {
     for (LogState view = store.state(); level(view) < needed; view = store.state()) {
       try {
         // The level rises only through a log entry.
-        Await.on(store.await(view.sequence() + 1), deadline.minus(GRACE));
+        Await.on(store.log().await(view.sequence() + 1), deadline.minus(GRACE));
       } catch (TimeoutException _) {
         throw Failure.notReady(Reason.LAGGING,
             "all nodes must be upgraded and reachable first: the cluster is at feature level " + level(store.state())
@@ -197,7 +197,7 @@ public final class Writer {
         case Outcome.Accepted accepted -> accepted.sequence();
         case Outcome.Refused refused -> refused.sequence();
       };
-      Await.on(store.await(seen), deadline.plus(GRACE));
+      Await.on(store.log().await(seen), deadline.plus(GRACE));
       boolean stale = outcome instanceof Outcome.Refused refused && refused.refusal() instanceof Refusal.StaleEpoch;
       if (!stale || !clock.instant().isBefore(deadline)) {
         return outcome;
@@ -217,7 +217,7 @@ public final class Writer {
   private long prepareNext(int tenant, Outcome.Refused refused, long validUntil, Instant deadline) throws Exception {
     return switch (refused.refusal()) {
       case Refusal.StaleAuthorization _,Refusal.StaleEpoch _,Refusal.TenantNumberTaken _ -> {
-        Await.on(store.await(refused.sequence()), deadline);
+        Await.on(store.log().await(refused.sequence()), deadline);
         yield validUntil;
       }
       case Refusal.Expired _,Refusal.TooEarly _ -> refused.logTime() + VALID;

@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Use;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
@@ -33,7 +33,7 @@ final class TenantMetrics implements MultiCollector {
   private final IntFunction<Optional<String>> names;
 
   TenantMetrics(EventStore store) {
-    this(() -> store.state().tenants().values(), store.log()::use, store::tenantName);
+    this(() -> store.state().tenants().values(), store.log()::use, store.tenants()::name);
   }
 
   /** The lookups take a tenant's number. */

@@ -83,7 +83,7 @@ public final class MountAliases {
     return change(call, number, "delete " + path, table -> {
       // A retry does not find the alias that its first attempt deleted.
       if (!table.folders().containsKey(path)
-          && store.firstEntryOf(number, call.principal().toString(), call.requestId()).isEmpty()) {
+          && store.requests().firstEntryOf(number, call.principal().toString(), call.requestId()).isEmpty()) {
         throw Failure.notFound("there is no such mount alias");
       }
       return table.without(path);
@@ -116,7 +116,7 @@ public final class MountAliases {
         if (!(e.refusal() instanceof Refusal.VersionConflict)) {
           throw e;
         }
-        Await.on(store.await(e.sequence()), call.deadline());
+        Await.on(store.log().await(e.sequence()), call.deadline());
       }
     }
   }
@@ -124,7 +124,7 @@ public final class MountAliases {
   /** A system alias takes precedence over a namespace in the path, so it would capture that tenant's requests. */
   private void requireNoNamespace(String tenant, String path) throws Failure {
     String first = path.substring(0, path.indexOf('/'));
-    if (tenant.isEmpty() && store.tenant(first).map(store.state().tenants()::get)
+    if (tenant.isEmpty() && store.tenants().number(first).map(store.state().tenants()::get)
         .filter(other -> other.state() != Tenant.State.ERASED).isPresent()) {
       throw Failure.badRequest("/v1/" + first + "/ is the namespace of a tenant: choose another mount path");
     }

@@ -69,7 +69,7 @@ public final class MountResolver {
   }
 
   private MountTable table(Principal caller, String tenant) throws TenantClosedException {
-    Optional<Integer> number = store.tenant(tenant);
+    Optional<Integer> number = store.tenants().number(tenant);
     if (number.isEmpty()) {
       return MountTable.EMPTY;
     }
@@ -92,7 +92,7 @@ public final class MountResolver {
     String prefix = new TenantPath(tenant, folder).full();
     if (caller.isAuthorizedByPolicies()) {
       return Stream.of(Permission.READ, Permission.PUT, Permission.LIST)
-          .anyMatch(wanted -> store.allowsWithin(caller.toString(), prefix, wanted));
+          .anyMatch(wanted -> store.policies().allowsWithin(caller.toString(), prefix, wanted));
     }
     return caller.scope()
         .map(scope -> !tenant.isEmpty() && (prefix.startsWith(scope.root()) || scope.root().startsWith(prefix)))

@@ -14,7 +14,7 @@ record StoredMounts(long sequence, MountTable table) {
 
   /** Needs the tenant's keys. */
   static StoredMounts of(EventStore store, int tenant) {
-    return store.notes().find(tenant, MountTable.NAME)
+    return store.metadata().find(tenant, MountTable.NAME)
         .map(stored -> new StoredMounts(stored.sequence(), MountTable.decode(stored.text())))
         .orElse(new StoredMounts(0, MountTable.EMPTY));
   }

@@ -93,13 +93,13 @@ public final class TenantExport {
     reader.await(new Position(store.state().position().clusterEpoch(), place.sequence), call.deadline());
     LogState view = store.state();
     call.permissions().on(view);
-    int number = store.tenant(tenant).orElseThrow(Tenants::unknown);
+    int number = store.tenants().number(tenant).orElseThrow(Tenants::unknown);
     Tenant record = Optional.ofNullable(view.tenants().get(number)).orElseThrow(Tenants::unknown);
     TenantClosedException.requireKeys(record.state());
     Origin origin = store.tenantParts().origin(tenant, place.sequence, place.file);
     GrowingPart growing = new GrowingPart(origin, number, place);
     Optional<Place> next = growing.fill();
-    TenantDescription description = place.number == 0 ? store.describe(record) : TenantDescription.NONE;
+    TenantDescription description = place.number == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
     byte[] metadata = place.number == 0 ? metadata(number, MetadataFields.ALL) : new byte[0];
     try (TenantPart part = new TenantPart(origin, place.number, next.isEmpty(), description, metadata, growing.secrets,
         growing.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
@@ -122,7 +122,7 @@ public final class TenantExport {
   }
 
   private byte[] metadata(int tenant, String name) {
-    return store.notes().find(tenant, name).map(StoredMetadata.Note::text).orElse(new byte[0]);
+    return store.metadata().find(tenant, name).map(StoredMetadata.Note::text).orElse(new byte[0]);
   }
 
   private MovedControls controls(Tenant tenant) {
@@ -197,7 +197,7 @@ public final class TenantExport {
       this.root = "tenants/" + origin.tenant() + "/";
       this.tenant = tenant;
       this.place = place;
-      this.past = store.asOf(place.sequence);
+      this.past = store.history().asOf(place.sequence);
     }
 
     /** Fills the chunk and returns the next cursor; empty if nothing is left. */
@@ -270,10 +270,10 @@ public final class TenantExport {
     }
 
     private MovedSecret.Version version(Secret.Version version) {
-      Optional<byte[]> value = version.hasValue() ? store.value(version) : Optional.empty();
+      Optional<byte[]> value = version.hasValue() ? store.secrets().value(version) : Optional.empty();
       State state = value.isEmpty() ? State.GONE : version.deleted() == 0 ? State.LIVE : State.HIDDEN;
       return new MovedSecret.Version(version.number(), version.created(), state, value, version.sequence(),
-          store.descriptor(version.sequence()).map(OpenedDescriptor::actor).orElse(""));
+          store.history().descriptor(version.sequence()).map(OpenedDescriptor::actor).orElse(""));
     }
   }
 }

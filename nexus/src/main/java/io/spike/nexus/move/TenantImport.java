@@ -193,11 +193,11 @@ public final class TenantImport {
 
     void run() throws Exception {
       String name = part.origin().tenant();
-      Optional<Integer> known = store.tenant(name);
+      Optional<Integer> known = store.tenants().number(name);
       if (known.isEmpty() && !dryRun) {
         reached = tenants.create(call, name, new TenantChange(TenantSettings.NONE, part.description().tenantClass(),
             part.description().labels())).position();
-        known = store.tenant(name);
+        known = store.tenants().number(name);
       }
       Tenant record = known.map(store.state().tenants()::get).orElse(null);
       if (record != null) {
@@ -260,11 +260,11 @@ public final class TenantImport {
 
     /** Neither the imported nor the existing values may come under the other side's type or binding. */
     private boolean hasOtherConsumer(int tenant, String path, SecretAttributes imported) throws UnopenableException {
-      long sequence = store.notes().sequence(tenant, MetadataFields.name(path));
+      long sequence = store.metadata().sequence(tenant, MetadataFields.name(path));
       if (sequence == 0) {
-        return store.secret(tenant, path).isPresent() && !SecretAttributes.NONE.hasConsumerOf(imported);
+        return store.secrets().find(tenant, path).isPresent() && !SecretAttributes.NONE.hasConsumerOf(imported);
       }
-      SecretAttributes here = MetadataFields.decode(store.notes().text(sequence)).attributes();
+      SecretAttributes here = MetadataFields.decode(store.metadata().text(sequence)).attributes();
       return !here.hasConsumerOf(imported);
     }
 
@@ -306,7 +306,7 @@ public final class TenantImport {
       if (metadata.length == 0 || tenant.isEmpty() || dryRun) {
         return;
       }
-      if (store.notes().sequence(tenant.get(), name) == 0) {
+      if (store.metadata().sequence(tenant.get(), name) == 0) {
         try {
           reached = writer.write(call, step("terms/" + name), tenant.get(),
               List.of(Mutation.of(name, new MetadataCommand.WriteNote(0), metadata))).position();
@@ -317,14 +317,14 @@ public final class TenantImport {
           }
         }
       } else if (Arrays.equals(metadata,
-          store.notes().text(store.notes().sequence(tenant.get(), name)))) {
+          store.metadata().text(store.metadata().sequence(tenant.get(), name)))) {
         return;
       }
       losses.add(new Loss(what, "this cluster already has different settings, which are kept"));
     }
 
     private void policy(Optional<Integer> tenant, MovedPolicy policy) throws Exception {
-      Optional<ActivePolicy> here = tenant.flatMap(number -> store.policies(number).policy(policy.name()));
+      Optional<ActivePolicy> here = tenant.flatMap(number -> store.policies().of(number).policy(policy.name()));
       PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
           policy.text().permissions().stream().map(Permission::word).toList());
       String fault = tenant.filter(number -> OperatorClosure.isClosed(store.state(), number)).isPresent()
@@ -359,7 +359,7 @@ public final class TenantImport {
       if (wanted.equals(TenantDescription.NONE)) {
         return;
       }
-      TenantDescription here = store.describe(record);
+      TenantDescription here = store.tenants().describe(record);
       String tenantClass = here.tenantClass().isEmpty() ? wanted.tenantClass() : here.tenantClass();
       if (!wanted.tenantClass().isEmpty() && !wanted.tenantClass().equals(tenantClass)) {
         losses.add(conflict("class", tenantClass, wanted.tenantClass()));

@@ -89,13 +89,13 @@ public final class TenantRestore {
     reader.confirm(call.deadline());
     LogState view = store.state();
     call.permissions().on(view);
-    int tenant = store.tenant(TenantPath.parse(example(wanted.path)).tenant()).orElseThrow(Tenants::unknown);
+    int tenant = store.tenants().number(TenantPath.parse(example(wanted.path)).tenant()).orElseThrow(Tenants::unknown);
     Tenant record = view.tenants().get(tenant);
     if (record != null) {
       TenantClosedException.requireKeys(record.state());
     }
     Past then = reader.asOf(view, wanted.to);
-    Past seen = wanted.seen.isEmpty() ? store.asOf(view.sequence()) : reader.asOf(view, wanted.seen.get());
+    Past seen = wanted.seen.isEmpty() ? store.history().asOf(view.sequence()) : reader.asOf(view, wanted.seen.get());
     Restoring restoring = new Restoring(call, tenant, then, wanted.to, seen, wanted.dryRun);
     List<Change> changes = new ArrayList<>();
     String last = wanted.after;
@@ -112,7 +112,7 @@ public final class TenantRestore {
       looked++;
       restoring.secret(last).ifPresent(changes::add);
     }
-    Await.on(store.await(restoring.written), call.deadline());
+    Await.on(store.log().await(restoring.written), call.deadline());
     long epoch = view.position().clusterEpoch();
     return new Result<>(new Page(new LogPosition(epoch, then.sequence()), new LogPosition(epoch, seen.sequence()),
         changes, last), store.state().position());
@@ -125,10 +125,10 @@ public final class TenantRestore {
 
   private Optional<String> next(LogState view, Wanted wanted, String last) {
     if (wanted.isFolder()) {
-      return store.firstPath(wanted.path, last.isEmpty() ? wanted.path : last + "\0", view);
+      return store.secrets().firstPath(wanted.path, last.isEmpty() ? wanted.path : last + "\0", view);
     }
     return last.isEmpty()
-        ? store.firstPath(wanted.path, wanted.path, view).filter(wanted.path::equals)
+        ? store.secrets().firstPath(wanted.path, wanted.path, view).filter(wanted.path::equals)
         : Optional.empty();
   }
 
@@ -168,7 +168,7 @@ public final class TenantRestore {
       if (was.isEmpty()) {
         return Optional.of(act(full, head, now, was, delete(path, head)));
       }
-      Optional<byte[]> value = store.value(was.get());
+      Optional<byte[]> value = store.secrets().value(was.get());
       try {
         if (value.isEmpty()) {
           return Optional.of(new Change(full, number(now), number(was), Becomes.LOST, 0, whyGone(head, was.get())));
@@ -195,7 +195,7 @@ public final class TenantRestore {
     }
 
     private boolean isThere(Optional<Secret.Version> now, byte[] wanted) {
-      Optional<byte[]> value = now.flatMap(store::value);
+      Optional<byte[]> value = now.flatMap(store.secrets()::value);
       try {
         return value.filter(there -> MessageDigest.isEqual(there, wanted)).isPresent();
       } finally {

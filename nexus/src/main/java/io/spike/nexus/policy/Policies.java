@@ -108,7 +108,7 @@ public final class Policies {
     Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
       Caller caller = call.permissions().on(view);
       // The log rejects proposals authorized before the latest policy change, so this check cannot go stale.
-      Optional<ActivePolicy> there = store.policies(tenant).policy(mutation.path());
+      Optional<ActivePolicy> there = store.policies().of(tenant).policy(mutation.path());
       if (there.isPresent() && !OwnPolicies.has(call, there.get().text())) {
         throw foreign;
       }
@@ -130,7 +130,7 @@ public final class Policies {
   private Optional<ActivePolicy> find(ReadView view, int tenant, String name, long version) {
     return version == 0
         ? view.policy(tenant, name)
-        : store.policyVersion(tenant, name, version, view.position().sequence());
+        : store.policies().version(tenant, name, version, view.position().sequence());
   }
 
   /** All active policies, sorted by name. */
@@ -157,7 +157,7 @@ public final class Policies {
   public Result<History> history(Call call, String name, long from) throws Exception {
     return reader.read(call, view -> {
       int tenant = tenants.known(tenantOf(call));
-      PolicyHistory page = store.policyHistory(tenant, name, from, Limits.MAX_POLICY_CHANGES)
+      PolicyHistory page = store.policies().history(tenant, name, from, Limits.MAX_POLICY_CHANGES)
           .orElseThrow(() -> Failure.notFound(from == 0
               ? "no policy with this name has ever existed"
               : "entry " + from + " of the log is not a change to this policy"));
@@ -171,6 +171,6 @@ public final class Policies {
   }
 
   private Change withActor(PolicyHistory.Change change) {
-    return new Change(change, store.descriptor(change.sequence()).map(OpenedDescriptor::actor).orElse(""));
+    return new Change(change, store.history().descriptor(change.sequence()).map(OpenedDescriptor::actor).orElse(""));
   }
 }

@@ -74,7 +74,7 @@ public final class PolicyChecks {
     if (scope.isEmpty()) {
       return explanation;
     }
-    Optional<Integer> tenant = store.tenant(scope.get().tenant());
+    Optional<Integer> tenant = store.tenants().number(scope.get().tenant());
     return new Explanation(explanation.allowing(), explanation.near().stream()
         .filter(near -> tenant
             .equals(Optional.of(store.log().requireEntry(near.policy().sequence()).header().tenant()))
@@ -104,7 +104,7 @@ public final class PolicyChecks {
   }
 
   private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view) throws Failure {
-    PolicySet inForce = PolicySet.of(tenant, OwnPolicies.of(call, store.policies(tenants.known(tenant)).all()));
+    PolicySet inForce = PolicySet.of(tenant, OwnPolicies.of(call, store.policies().of(tenants.known(tenant)).all()));
     TreeMap<String, ActivePolicy> asked = new TreeMap<>();
     for (PolicyDraft draft : drafts) {
       asked.put(draft.name(), new ActivePolicy(draft.name(), 1, view.sequence(), view.logTime(), view.logTime(),
@@ -139,7 +139,7 @@ public final class PolicyChecks {
       }
       int outer = policy.text().form() == PatternForm.FULL ? 0 : root.length();
       String prefix = root.substring(0, outer) + policy.pathPrefix();
-      boolean stopped = store.anyPath(prefix.startsWith(root) ? prefix : root,
+      boolean stopped = store.secrets().anyPath(prefix.startsWith(root) ? prefix : root,
           path -> ++lookedAt > MAX_LOOKED_AT || policy.isAboutPath(path.substring(outer)));
       unchecked += lookedAt > MAX_LOOKED_AT ? 1 : 0;
       return stopped;

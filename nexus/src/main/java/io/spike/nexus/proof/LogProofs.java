@@ -143,7 +143,7 @@ public final class LogProofs {
       Tenant tenant = state.tenants().get(store.log().requireEntry(at).header().tenant());
       if (tenant != null && tenant.state() == Tenant.State.SEALED) {
         throw Failure.of(ErrorCode.TENANT_SEALED, "entry " + at + " belongs to tenant "
-            + store.tenantName(tenant.number()).orElse("")
+            + store.tenants().name(tenant.number()).orElse("")
             + ", which is sealed; unseal the tenant to create this proof");
       }
     }
@@ -158,7 +158,7 @@ public final class LogProofs {
         return;
       }
       try {
-        Await.on(store.await(end + 1), timeout.isBefore(deadline) ? timeout : deadline);
+        Await.on(store.log().await(end + 1), timeout.isBefore(deadline) ? timeout : deadline);
       } catch (TimeoutException _) {
         throw Failure.notReady(Reason.LAGGING, "no signed checkpoint covers this entry yet; retry later");
       }

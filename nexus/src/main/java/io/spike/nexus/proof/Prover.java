@@ -10,7 +10,6 @@ import io.spike.api.wire.GoTime;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.OwnEntries;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionHead.Records;
@@ -19,6 +18,7 @@ import io.spike.store.checkpoint.LogHead;
 import io.spike.store.checkpoint.LogKey;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.codec.EntryCodec;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -88,7 +88,7 @@ public final class Prover {
 
   private Optional<OpenedDescriptor> descriptor(long sequence) {
     try {
-      return store.descriptor(sequence);
+      return store.history().descriptor(sequence);
     } catch (SealedException _) {
       return Optional.empty();
     }
@@ -211,9 +211,9 @@ public final class Prover {
       return new AuditSpan.Entry(stored(at), List.of(), new byte[0], List.of());
     }
     List<OpenedPart> parts = new ArrayList<>();
-    store.descriptor(at).ifPresent(d -> parts.add(new OpenedPart(Part.DESCRIPTOR.code(), d.salt(), d.content())));
+    store.history().descriptor(at).ifPresent(d -> parts.add(new OpenedPart(Part.DESCRIPTOR.code(), d.salt(), d.content())));
     if (withText && entry.header().kind() == EntryKind.POLICY_WRITTEN) {
-      store.policyText(at).ifPresent(text -> parts.add(new OpenedPart(Part.VALUE.code(), text.salt(), text.content())));
+      store.history().policyText(at).ifPresent(text -> parts.add(new OpenedPart(Part.VALUE.code(), text.salt(), text.content())));
     }
     Optional<AccessFrame> frame = store.log().holds(at, Part.VALUE) ? store.accesses().frame(entry) : Optional.empty();
     return new AuditSpan.Entry(stored(at), parts, frame.map(AccessFrame::seed).orElse(new byte[0]),

@@ -10,7 +10,7 @@ import io.spike.raft.model.PeerReport;
 import io.spike.raft.model.RaftStatus;
 import io.spike.raft.model.Role;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.proposal.Caller;
@@ -95,7 +95,7 @@ public final class HoldersShards implements AutoCloseable {
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     }
     reader.confirm(deadline);
-    if (!store.isUnsealed()) {
+    if (!store.unsealing().isUnsealed()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY,
           "the leader is sealed; unseal the cluster before the tenant");
     }
@@ -173,11 +173,11 @@ public final class HoldersShards implements AutoCloseable {
   }
 
   private void set(Tenant tenant, boolean sealed, String reason, Caller caller, Instant deadline) throws Exception {
-    Mutation mutation = Mutation.because(reason, store.tenantName(tenant.number()).orElseThrow(),
+    Mutation mutation = Mutation.because(reason, store.tenants().name(tenant.number()).orElseThrow(),
         new TenantEvent.TenantChanged(tenant.number(), TenantSettings.of(TenantSetting.SEALED, sealed ? 1 : 0)));
     Outcome.Accepted accepted = writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
         _ -> new Writer.Authorized(SYSTEM, caller));
-    Await.on(store.await(accepted.sequence()), deadline);
+    Await.on(store.log().await(accepted.sequence()), deadline);
   }
 
   private void look() throws Exception {

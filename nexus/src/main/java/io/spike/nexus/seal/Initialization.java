@@ -79,9 +79,9 @@ final class Initialization {
         case Outcome.Refused(Refusal.AlreadyInitialized _, long seen, long _) -> seen;
         case Outcome.Refused r -> throw new IllegalStateException("initialization was rejected: " + r.refusal());
       };
-      Await.on(store.await(sequence), deadline);
+      Await.on(store.log().await(sequence), deadline);
       // Another key may have won; this one then decrypts nothing and is wiped.
-      if (store.unseal(key.duplicate())) {
+      if (store.unsealing().unseal(key.duplicate())) {
         LOG.info("initialized the cluster with a root key threshold of {} of {} shards; this node is unsealed",
             threshold,
             shares);

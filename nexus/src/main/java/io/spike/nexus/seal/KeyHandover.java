@@ -5,7 +5,7 @@ import io.spike.nexus.log.Await;
 import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +61,7 @@ final class KeyHandover {
   /** A failure on one node does not stop the others. */
   private boolean give(String peer) throws InterruptedException {
     byte[] task;
-    try (SecretBytes key = store.rootKey().duplicate()) {
+    try (SecretBytes key = store.keys().rootKey().duplicate()) {
       task = new SealTask.TakeKey(store.state().sequence(), key).encode();
     }
     try {
@@ -82,8 +82,8 @@ final class KeyHandover {
   /** Unseals this node with a key from a peer, and closes the key. */
   byte[] take(SealTask.TakeKey task) {
     try (SecretBytes key = task.key()) {
-      Await.on(store.await(task.sequence()), Instant.now().plus(APPLY));
-      boolean taken = store.state().cluster() != null && store.unseal(key.duplicate());
+      Await.on(store.log().await(task.sequence()), Instant.now().plus(APPLY));
+      boolean taken = store.state().cluster() != null && store.unsealing().unseal(key.duplicate());
       return new byte[]{(byte) (taken ? 1 : 0)};
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

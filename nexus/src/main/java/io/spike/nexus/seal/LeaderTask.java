@@ -104,7 +104,7 @@ public final class LeaderTask implements AutoCloseable {
       retire();
       return TICK;
     }
-    if (!store.isUnsealed()) {
+    if (!store.unsealing().isUnsealed()) {
       retire();
       // After an operator's seal no node is better off, and a restore would start over with each new leader.
       if (!cluster.sealed()) {
@@ -181,7 +181,7 @@ public final class LeaderTask implements AutoCloseable {
       switch (outcome) {
         case Outcome.Accepted accepted -> {
           LOG.info("all Keepers hold their shard as of position {}.{}", accepted.clusterEpoch(), accepted.sequence());
-          Await.on(store.await(accepted.sequence()), deadline);
+          Await.on(store.log().await(accepted.sequence()), deadline);
         }
         case Outcome.Refused refused -> LOG.debug("shard distribution was already recorded: {}", refused.refusal());
       }

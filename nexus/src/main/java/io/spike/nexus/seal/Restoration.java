@@ -177,7 +177,7 @@ public final class Restoration implements AutoCloseable {
       LOG.warn("{} submitted an invalid recovery shard: {}", caller.spiffeId(), fault);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
     }
-    if (store.isUnsealed() && !cluster.sealed()) {
+    if (store.unsealing().isUnsealed() && !cluster.sealed()) {
       return restored
           ? new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.threshold(), 0, true, "")
           : ShardReceipt.of(ShardReceipt.Status.REFUSED,
@@ -218,7 +218,7 @@ public final class Restoration implements AutoCloseable {
 
   private void restore(ShardCollection complete, Caller caller, Instant deadline) throws Exception {
     try (SecretBytes key = complete.key()) {
-      if (!store.isRootKey(key)) {
+      if (!store.keys().isRootKey(key)) {
         throw new IllegalStateException("the shards match their commitments but do not reconstruct the root key");
       }
       Outcome outcome = writer.control(
@@ -226,7 +226,7 @@ public final class Restoration implements AutoCloseable {
       if (outcome instanceof Outcome.Refused refused) {
         throw new IllegalStateException("the restore was rejected: " + refused.refusal());
       }
-      if (!store.unseal(key.duplicate())) {
+      if (!store.unsealing().unseal(key.duplicate())) {
         throw Failure.notReady(Reason.SEALED, "an operator sealed the cluster again during the restore");
       }
     }
@@ -259,7 +259,7 @@ public final class Restoration implements AutoCloseable {
   }
 
   private synchronized void giveUpWhenOver() {
-    if (store.isUnsealed()) {
+    if (store.unsealing().isUnsealed()) {
       news.forget();
       forget();
     }

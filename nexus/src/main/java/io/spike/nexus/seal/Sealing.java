@@ -58,7 +58,7 @@ public final class Sealing {
   public LogPosition unseal(Call call) throws Exception {
     if (current(call).sealed()) {
       Caller caller = call.permissions().on(store.state());
-      Optional<SecretBytes> found = collector.attempt(store::isRootKey);
+      Optional<SecretBytes> found = collector.attempt(store.keys()::isRootKey);
       if (found.isEmpty()) {
         throw Failure.notReady(Reason.SEALED,
             "cannot reconstruct the root key from the Keepers; run 'spike operator restore' with the "
@@ -68,7 +68,7 @@ public final class Sealing {
         recorded(writer.control(() -> store.control().unseal(key, caller, KeySource.KEEPERS, ""), call.deadline()));
         call.isDoneByEntry();
         LOG.warn("the cluster was unsealed by {}", caller.spiffeId());
-        store.unseal(key.duplicate());
+        store.unsealing().unseal(key.duplicate());
       }
     }
     return store.state().position();

@@ -1,13 +1,13 @@
 package io.spike.nexus.seal;
 
-import io.spike.keeper.ShareSet;
 import io.spike.keeper.Shard;
+import io.spike.keeper.ShareSet;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.RootEpoch;
-import io.spike.store.crypto.ShareCommitments;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
+import io.spike.store.crypto.ShareCommitments;
 import java.util.List;
 
 /** The share sets in the applied state: their commitments and, given the root key, their shards. */

@@ -154,7 +154,7 @@ public final class TenantKeyHolding {
     // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
     call.permissions().requireWithin("tenants/" + name + "/-");
     reader.confirm(call.deadline());
-    return store.tenant(name).orElseThrow(Tenants::unknown);
+    return store.tenants().number(name).orElseThrow(Tenants::unknown);
   }
 
   private int own(Call call, String name) throws Exception {
@@ -194,14 +194,14 @@ public final class TenantKeyHolding {
       try {
         Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation),
             view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
-        Await.on(store.await(accepted.sequence()), call.deadline());
+        Await.on(store.log().await(accepted.sequence()), call.deadline());
         return;
       } catch (RefusedException e) {
         boolean overtaken = e.refusal() instanceof Refusal.NothingNew || e.refusal() instanceof Refusal.NotReady;
         if (!overtaken || !Instant.now().isBefore(call.deadline())) {
           throw e;
         }
-        Await.on(store.await(e.sequence()), call.deadline());
+        Await.on(store.log().await(e.sequence()), call.deadline());
       }
     }
   }

@@ -147,7 +147,7 @@ public final class TenantRotations {
   }
 
   private Tenant tenant(String name) throws Failure {
-    int number = store.tenant(name)
+    int number = store.tenants().number(name)
         .orElseThrow(() -> Failure.of(ErrorCode.API_NOT_FOUND, "there is no such tenant"));
     return Objects.requireNonNull(store.state().tenants().get(number));
   }
@@ -156,7 +156,7 @@ public final class TenantRotations {
   private long rotate(Mutation mutation, String requestId, Instant deadline, Permissions permissions) throws Exception {
     long sequence = writer.write(requestId, List.of(mutation), deadline,
         view -> new Writer.Authorized(SYSTEM, permissions.on(view))).sequence();
-    store.await(sequence).get();
+    store.log().await(sequence).get();
     return Integer.toUnsignedLong(switch (store.log().requireEntry(sequence).event()) {
       case TenantEvent.TenantKeyRotated e -> e.epoch();
       case TenantEvent.CipherKeyRotated e -> e.epoch();
@@ -199,7 +199,7 @@ public final class TenantRotations {
         || tenant.isHeld() && !store.tenantHolders().isHere(tenant.number())) {
       return null;
     }
-    Optional<String> name = store.tenantName(tenant.number());
+    Optional<String> name = store.tenants().name(tenant.number());
     Optional<String> why = due(tenant);
     if (name.isPresent() && why.isPresent()) {
       if (isOlderThanHolders(tenant)) {

@@ -54,7 +54,7 @@ public final class UnsealLoop implements AutoCloseable {
 
   /** Why the node is still sealed, one clause; empty when it is not, or nothing was tried yet. */
   public Optional<String> reason() {
-    return obstacle.isEmpty() || store.isUnsealed() ? Optional.empty() : Optional.of(obstacle);
+    return obstacle.isEmpty() || store.unsealing().isUnsealed() ? Optional.empty() : Optional.of(obstacle);
   }
 
   /** The Keepers' states while this loop keeps querying them; otherwise empty, since its last view may be long outdated. */
@@ -84,7 +84,7 @@ public final class UnsealLoop implements AutoCloseable {
   /** An operator's seal holds until an unseal is in the log. */
   private boolean wanted() {
     Cluster cluster = store.state().cluster();
-    return cluster != null && !cluster.sealed() && !store.isUnsealed();
+    return cluster != null && !cluster.sealed() && !store.unsealing().isUnsealed();
   }
 
   private boolean attempt() throws InterruptedException {
@@ -93,14 +93,14 @@ public final class UnsealLoop implements AutoCloseable {
       if (!wanted()) {
         return true;
       }
-      Optional<SecretBytes> key = collector.attempt(store::isRootKey);
+      Optional<SecretBytes> key = collector.attempt(store.keys()::isRootKey);
       if (key.isEmpty()) {
         polling = true;
         blocked(shardsFound());
         return false;
       }
       long begun = System.nanoTime();
-      if (store.unseal(key.get())) {
+      if (store.unsealing().unseal(key.get())) {
         obstacle = "";
         LOG.info("unsealed at position {} in {} ms", store.state().position(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));

@@ -70,12 +70,12 @@ public final class Verification {
       initialization.with(candidate -> open(candidate, encrypted).isPresent(), caller, call.deadline());
     }
     awaitDistributed(Instant.now().plus(WAIT));
-    if (!store.isUnsealed()) {
+    if (!store.unsealing().isUnsealed()) {
       unsealing.hurry();
       throw Failure.notReady(Reason.SEALED, "this node is not unsealed yet");
     }
     byte[] text;
-    try (SecretBytes root = store.rootKey().duplicate()) {
+    try (SecretBytes root = store.keys().rootKey().duplicate()) {
       text = open(root, encrypted).orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR,
           "the ciphertext cannot be decrypted with this cluster's root key"));
     }
@@ -89,7 +89,7 @@ public final class Verification {
   private void awaitDistributed(Instant deadline) throws Exception {
     try {
       while (!isDistributed()) {
-        Await.on(store.await(store.state().sequence() + 1), deadline);
+        Await.on(store.log().await(store.state().sequence() + 1), deadline);
       }
     } catch (TimeoutException _) {
       throw Failure.notReady(Reason.UNINITIALIZED, "not all Keepers have received their shard yet");

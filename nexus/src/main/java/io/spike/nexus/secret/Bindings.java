@@ -24,13 +24,13 @@ public final class Bindings {
 
   /** The same at the point in time of {@code view}. */
   public SecretAttributes of(ReadView view, String path, Permission wanted) {
-    return of(view.isPast() ? metadata.asOf(store.asOf(view.position().sequence()), null) : metadata.latest(), path,
+    return of(view.isPast() ? metadata.asOf(store.history().asOf(view.position().sequence()), null) : metadata.latest(), path,
         wanted);
   }
 
   private SecretAttributes of(MetadataReader.Snapshot snapshot, String path, Permission wanted) {
     return TenantPath.find(path).filter(_ -> wanted == Permission.READ)
-        .flatMap(place -> store.tenant(place.tenant()).filter(store::isOpen)
+        .flatMap(place -> store.tenants().number(place.tenant()).filter(store.keys()::isOpen)
             .map(tenant -> snapshot.settings(tenant, place.path()).attributes()))
         .orElse(SecretAttributes.NONE);
   }

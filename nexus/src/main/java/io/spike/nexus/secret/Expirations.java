@@ -1,7 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class Expirations {
     List<Summary> summaries = new ArrayList<>();
     for (int tenant : store.state().tenants().keySet()) {
       try {
-        store.tenantName(tenant).filter(_ -> store.isOpen(tenant)).flatMap(name -> scan(tenant, name))
+        store.tenants().name(tenant).filter(_ -> store.keys().isOpen(tenant)).flatMap(name -> scan(tenant, name))
             .ifPresent(summaries::add);
       } catch (SealedException e) {
         LOG.debug("tenant {} was sealed while its expiration dates were read", tenant, e);
@@ -50,7 +50,7 @@ public final class Expirations {
     MetadataReader.Snapshot snapshot = metadata.latest();
     int expired = 0;
     Instant next = null;
-    for (String path : store.notes().paths(tenant, "")) {
+    for (String path : store.metadata().paths(tenant, "")) {
       try {
         SecretState settings = snapshot.settings(tenant, path);
         Instant date = settings.attributes().expirationDate();

@@ -50,7 +50,7 @@ public final class MetadataReader {
 
   /** The state at the position that the read requests. */
   Snapshot of(Call call, ReadView view) {
-    return view.isPast() ? asOf(store.asOf(view.position().sequence()), call.mode().asOf()) : latest();
+    return view.isPast() ? asOf(store.history().asOf(view.position().sequence()), call.mode().asOf()) : latest();
   }
 
   /**
@@ -85,7 +85,7 @@ public final class MetadataReader {
     if (fields == null) {
       // Decrypt outside the lock: a listing may need many records.
       try {
-        fields = MetadataFields.decode(store.notes().text(sequence));
+        fields = MetadataFields.decode(store.metadata().text(sequence));
       } catch (UnopenableException e) {
         throw new IllegalStateException("cannot read the metadata in entry " + sequence + ": " + e.getMessage(), e);
       }
@@ -112,7 +112,7 @@ public final class MetadataReader {
       // Metadata first: an update derived from metadata older than the versions is then refused by the log.
       long sequence = sequence(tenant, MetadataFields.name(path));
       return state(tenant, sequence,
-          (past == null ? store.secret(tenant, path) : past.secret(tenant, path)).orElse(null));
+          (past == null ? store.secrets().find(tenant, path) : past.secret(tenant, path)).orElse(null));
     }
 
     /** The same without versions, which saves reading them. */
@@ -131,8 +131,8 @@ public final class MetadataReader {
 
     private long sequence(int tenant, String name) {
       return past == null
-          ? store.notes().sequence(tenant, name)
-          : store.notes().sequence(tenant, name, past.sequence());
+          ? store.metadata().sequence(tenant, name)
+          : store.metadata().sequence(tenant, name, past.sequence());
     }
   }
 }

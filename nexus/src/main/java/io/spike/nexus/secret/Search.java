@@ -47,7 +47,7 @@ final class Search implements SecretNames.Selection {
   List<String> skippedTenants(EventStore store, String prefix) {
     return state.tenants().values().stream()
         .filter(tenant -> tenant.state() == Tenant.State.SEALED || tenant.state() == Tenant.State.SUSPENDED)
-        .flatMap(tenant -> store.tenantName(tenant.number()).stream())
+        .flatMap(tenant -> store.tenants().name(tenant.number()).stream())
         .filter(name -> ("tenants/" + name + "/").startsWith(prefix)
             && call.permissions().wouldAllow(Operation.SECRET_METADATA, "tenants/" + name + "/-", state))
         .sorted().toList();

@@ -78,7 +78,7 @@ public final class SecretImport {
         throw e;
       }
       // A concurrent write won; respond from the current state.
-      Await.on(store.await(e.sequence()), call.deadline());
+      Await.on(store.log().await(e.sequence()), call.deadline());
       LogPosition now = store.state().position();
       if (isThere(tenant, version)) {
         return new Result<>(false, now);
@@ -89,7 +89,7 @@ public final class SecretImport {
 
   /** Whether the version already exists; throws if it can never be imported. */
   public boolean isThere(int tenant, ImportedVersion wanted) throws Failure {
-    Optional<Secret> known = store.secret(tenant, wanted.place().path());
+    Optional<Secret> known = store.secrets().find(tenant, wanted.place().path());
     if (known.isEmpty()) {
       return false;
     }
@@ -103,7 +103,7 @@ public final class SecretImport {
       throw conflict("cannot import version " + wanted.number() + ": the latest version is already " + secret.highest()
           + ", and version numbers can only increase");
     }
-    if (!store.isImported(secret.versions().getLast())) {
+    if (!store.secrets().isImported(secret.versions().getLast())) {
       throw conflict(
           "version " + secret.highest() + " was written in this cluster, so later versions cannot be imported");
     }
@@ -112,7 +112,7 @@ public final class SecretImport {
 
   /** A version deleted here stays deleted, and a destroyed one has no value to compare. */
   private void requireSame(Secret.Version there, ImportedVersion wanted) throws Failure {
-    Optional<byte[]> value = wanted.state() == MovedSecret.State.GONE ? Optional.empty() : store.value(there);
+    Optional<byte[]> value = wanted.state() == MovedSecret.State.GONE ? Optional.empty() : store.secrets().value(there);
     if (value.isEmpty()) {
       return;
     }

@@ -77,7 +77,7 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
   }
 
   void await(long sequence) throws Exception {
-    Await.on(store.await(sequence), call.deadline());
+    Await.on(store.log().await(sequence), call.deadline());
   }
 
   /**
@@ -122,7 +122,7 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
       return latest;
     }
     await(first);
-    return metadata.asOf(store.asOf(first - 1), new AsOf.When(Clocks.instant(latest.time()))).secret(tenant, path);
+    return metadata.asOf(store.history().asOf(first - 1), new AsOf.When(Clocks.instant(latest.time()))).secret(tenant, path);
   }
 
   /** Whether {@code e} may mean that an earlier attempt of this request has committed, with a proposal built from an older state. */
@@ -132,7 +132,7 @@ record SecretLog(EventStore store, Reader reader, Writer writer, MetadataReader 
 
   /** The first entry that an earlier attempt of this request has committed, as far as this node knows. */
   Optional<Long> firstEntry() {
-    return store.firstEntryOf(tenant, call.principal().toString(), call.requestId());
+    return store.requests().firstEntryOf(tenant, call.principal().toString(), call.requestId());
   }
 
   /** Replaces a metadata record, unless it has changed since the entry at {@code sequence}. */

@@ -258,7 +258,7 @@ public final class SecretNames {
   /** Hides the cursor, which may name a secret that the caller must not see. */
   private String closed(String path) {
     return CLOSED
-        + Base64.getUrlEncoder().withoutPadding().encodeToString(store.cipherKeys(0).encrypt(path.getBytes(UTF_8)));
+        + Base64.getUrlEncoder().withoutPadding().encodeToString(store.keys().cipherKeys(0).encrypt(path.getBytes(UTF_8)));
   }
 
   private String opened(String after) throws Failure {
@@ -266,7 +266,7 @@ public final class SecretNames {
       return after;
     }
     try {
-      return store.cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(after.substring(CLOSED.length())), 0)
+      return store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(after.substring(CLOSED.length())), 0)
           .map(path -> new String(path, UTF_8)).orElseThrow(IllegalArgumentException::new);
     } catch (IllegalArgumentException _) {
       throw Failure.badRequest("after must be the 'next' value from a previous response");
@@ -296,11 +296,11 @@ public final class SecretNames {
    */
   private Stream<String> spellings(LogState state, String begun, List<String> segments, boolean first) {
     return slashes(first ? 0 : 1).map(slashes -> begun + slashes + segments.getFirst())
-        .filter(path -> store.firstPath(path, path, state).isPresent())
+        .filter(path -> store.secrets().firstPath(path, path, state).isPresent())
         .flatMap(path -> segments.size() > 1
             ? spellings(state, path, segments.subList(1, segments.size()), false)
             : slashes(0).map(path::concat)
-                .filter(end -> store.firstPath(end, end, state).filter(end::equals).isPresent()));
+                .filter(end -> store.secrets().firstPath(end, end, state).filter(end::equals).isPresent()));
   }
 
   private static Stream<String> slashes(int least) {
@@ -309,7 +309,7 @@ public final class SecretNames {
 
   private boolean isLive(String path) {
     TenantPath place = TenantPath.parse(path);
-    return store.tenant(place.tenant()).filter(tenant -> metadata.latest().secret(tenant, place.path()).current() != 0)
+    return store.tenants().number(place.tenant()).filter(tenant -> metadata.latest().secret(tenant, place.path()).current() != 0)
         .isPresent();
   }
 }

@@ -159,7 +159,7 @@ public final class SecretService {
     Secret.Version stored = (selection == CURRENT
         ? view.version(tenant, path.path(), number)
         : snapshot.secret(tenant, path.path()).version(selection, Math.max(number, 0)).map(SecretState.Version::stored))
-        .orElseThrow(() -> selection == NEWEST || view.isPast() || store.secret(tenant, path.path()).isPresent()
+        .orElseThrow(() -> selection == NEWEST || view.isPast() || store.secrets().find(tenant, path.path()).isPresent()
             ? NO_VERSION
             : names.noSecret(call, path));
     // Read after the version, so that the attributes are at least as new as those that were written with it.
@@ -212,7 +212,7 @@ public final class SecretService {
           value.ifPresent(SecretValue::close);
         }
         versions.add(new SecretDescription.Version(version,
-            store.descriptor(version.stored().sequence()).map(descriptor -> descriptor.actor()).orElse(""),
+            store.history().descriptor(version.stored().sequence()).map(descriptor -> descriptor.actor()).orElse(""),
             version.restorable() && value.isPresent(), shown ? value.orElse(null) : null));
       });
       return new SecretDescription(secret, secret.maxVersions(maxVersions),
@@ -254,7 +254,7 @@ public final class SecretService {
   public Result<Found> patch(Call call, TenantPath path, VersionSelection selection, Patch patch, OptionalLong cas)
       throws Exception {
     SecretLog log = confirmed(call, path);
-    if (selection == CURRENT ? store.secret(log.tenant(), path.path()).isEmpty() : log.state().head(NEWEST) == 0) {
+    if (selection == CURRENT ? store.secrets().find(log.tenant(), path.path()).isEmpty() : log.state().head(NEWEST) == 0) {
       throw names.noSecret(call, path);
     }
     Optional<Result<Secret.Version>> written = valueWrite(log, selection, cas).patch(patch,
@@ -290,7 +290,7 @@ public final class SecretService {
     // Read as of the entry before, because a secret that keeps one version has already dropped it.
     return !mayReadNow(call, secret)
         ? null
-        : store.asOf(written.stored().sequence() - 1).version(tenant, path.path(), 0)
+        : store.history().asOf(written.stored().sequence() - 1).version(tenant, path.path(), 0)
             .filter(version -> secret.describe(version).readable())
             .flatMap(version -> SecretValue.read(store, version)).orElse(null);
   }
@@ -302,7 +302,7 @@ public final class SecretService {
     if (log.isEmpty() && selection == NEWEST) {
       return new Result<>(0L, store.state().position());
     }
-    if (store.secret(log.orElseThrow(Tenants::unknown).tenant(), path.path()).isEmpty() && selection == CURRENT) {
+    if (store.secrets().find(log.orElseThrow(Tenants::unknown).tenant(), path.path()).isEmpty() && selection == CURRENT) {
       throw names.noSecret(call, path);
     }
     LogPosition position = new VersionEdit(log.get(), selection).apply(change);
@@ -333,7 +333,7 @@ public final class SecretService {
   private LogPosition update(SecretLog log, String name, MetadataUpdate update) throws Exception {
     reader.confirm(log.call().deadline());
     while (true) {
-      long sequence = store.notes().sequence(log.tenant(), name);
+      long sequence = store.metadata().sequence(log.tenant(), name);
       MetadataFields old = metadata.fields(sequence);
       MetadataFields next = update.of(old);
       MetadataRules.validate(old, next);
@@ -345,7 +345,7 @@ public final class SecretService {
         }
       } catch (RefusedException e) {
         long first = log.firstEntry().filter(_ -> SecretLog.isReused(e)).orElseThrow(() -> e);
-        if (store.notes().sequence(log.tenant(), name, first) != first
+        if (store.metadata().sequence(log.tenant(), name, first) != first
             || !update.of(metadata.fields(first)).equals(metadata.fields(first))) {
           throw e;
         }
@@ -378,7 +378,7 @@ public final class SecretService {
   private Optional<SecretLog> confirmedIfTenantExists(Call call, TenantPath path) throws Exception {
     call.permissions().requireAuthorized(path);
     reader.confirm(call.deadline());
-    return store.tenant(path.tenant()).map(tenant -> log(call, tenant, path.path()));
+    return store.tenants().number(path.tenant()).map(tenant -> log(call, tenant, path.path()));
   }
 
   private SecretLog log(Call call, int tenant, String path) {

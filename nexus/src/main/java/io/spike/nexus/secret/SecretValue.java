@@ -15,7 +15,7 @@ public record SecretValue(Secret.Version version, byte[] json) implements AutoCl
 
   /** Decrypts a version's values; empty if they were removed. */
   static Optional<SecretValue> read(EventStore store, Secret.Version version) {
-    return store.value(version).map(json -> new SecretValue(version, json));
+    return store.secrets().value(version).map(json -> new SecretValue(version, json));
   }
 
   @Override

@@ -122,7 +122,7 @@ public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, St
 
   private static Result<SecretState> resultAt(SecretLog log, LogPosition position) {
     return new Result<>(
-        log.metadata().asOf(log.store().asOf(position.sequence()), null).secret(log.tenant(), log.path()),
+        log.metadata().asOf(log.store().history().asOf(position.sequence()), null).secret(log.tenant(), log.path()),
         position);
   }
 

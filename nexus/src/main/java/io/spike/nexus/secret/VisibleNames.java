@@ -37,7 +37,7 @@ final class VisibleNames {
     // Append a character so that a prefix that ends at the tenant's name parses as a path in that tenant.
     @Nullable
     Tenant tenant = TenantPath.find(prefix + "-").map(TenantPath::tenant).filter(name -> !name.isEmpty())
-        .flatMap(store::tenant).map(state.tenants()::get).orElse(null);
+        .flatMap(store.tenants()::number).map(state.tenants()::get).orElse(null);
     VisibleNames names = new VisibleNames(call, state, tenant);
     if (tenant != null && names.isOpen(prefix)) {
       call.asks(tenant);

@@ -18,7 +18,7 @@ public interface RunCondition {
   boolean isMine();
 
   static RunCondition withKeys(EventStore store) {
-    return store::isUnsealed;
+    return store.unsealing()::isUnsealed;
   }
 
   /**
@@ -36,6 +36,6 @@ public interface RunCondition {
   /** Like {@link #ofLeader}, but only while unsealed. */
   static RunCondition ofLeaderWithKeys(EventStore store, RaftNode raft) {
     RunCondition leads = ofLeader(store, raft);
-    return () -> leads.isMine() && store.isUnsealed();
+    return () -> leads.isMine() && store.unsealing().isUnsealed();
   }
 }

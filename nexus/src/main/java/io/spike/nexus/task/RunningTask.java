@@ -1,6 +1,6 @@
 package io.spike.nexus.task;
 
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;

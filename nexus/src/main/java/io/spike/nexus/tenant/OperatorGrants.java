@@ -62,7 +62,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
 
   @Override
   public Optional<Integer> number(String name) {
-    return store.tenant(name);
+    return store.tenants().number(name);
   }
 
   /** A grant expires by the later of the log time and this node's clock, so that neither can extend it. */
@@ -70,7 +70,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   public boolean isClosedToOperators(String path) {
     LogState state = store.state();
     return TenantPath.find(path).filter(place -> !place.tenant().isEmpty())
-        .flatMap(place -> store.tenant(place.tenant()))
+        .flatMap(place -> store.tenants().number(place.tenant()))
         .map(state.tenants()::get).map(Tenant::settings)
         .filter(settings -> settings.is(TenantSetting.CLOSED_TO_OPERATOR)
             && settings.get(TenantSetting.GRANTED_UNTIL) <= Math.max(state.logTime(), Clocks.nanos(clock)))
@@ -80,13 +80,13 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   /** Grants superusers access to a tenant's values for {@code time} from now; zero ends the current grant. */
   public Result<List<Grant>> give(Call call, String name, String reason, Duration time) throws Exception {
     reader.confirm(call.deadline());
-    int number = store.tenant(name).orElseThrow(Tenants::unknown);
+    int number = store.tenants().number(name).orElseThrow(Tenants::unknown);
     long until = time.isZero() ? 0 : Math.max(store.state().logTime(), Clocks.nanos(clock)) + time.toNanos();
     Mutation mutation = Mutation.because(reason, name,
         new TenantEvent.TenantChanged(number, TenantSettings.of(TenantSetting.GRANTED_UNTIL, until)));
     Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation),
         view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
-    Await.on(store.await(accepted.sequence()), call.deadline());
+    Await.on(store.log().await(accepted.sequence()), call.deadline());
     return new Result<>(grant(store.log().requireEntry(accepted.sequence())).stream().toList(),
         new LogPosition(accepted.clusterEpoch(), accepted.sequence()));
   }
@@ -96,7 +96,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
     // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
     call.permissions().requireWithin("tenants/" + name + "/-");
     return reader.read(call, view -> {
-      Tenant tenant = view.state().tenants().get(store.tenant(name).orElseThrow(Tenants::unknown));
+      Tenant tenant = view.state().tenants().get(store.tenants().number(name).orElseThrow(Tenants::unknown));
       if (tenant == null) {
         throw Tenants.unknown();
       }
@@ -115,7 +115,7 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
         || !changed.changes().values().containsKey(TenantSetting.GRANTED_UNTIL)) {
       return Optional.empty();
     }
-    Optional<OpenedDescriptor> said = store.descriptor(entry.header().sequence());
+    Optional<OpenedDescriptor> said = store.history().descriptor(entry.header().sequence());
     Instant time = Clocks.instant(entry.header().logTime());
     long until = changed.changes().get(TenantSetting.GRANTED_UNTIL);
     return Optional.of(new Grant(new LogPosition(entry.header().clusterEpoch(), entry.header().sequence()), time,

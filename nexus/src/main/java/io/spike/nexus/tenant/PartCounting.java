@@ -82,7 +82,7 @@ public final class PartCounting implements AutoCloseable {
     if (mutation.isPresent()) {
       // Counting many secrets may take longer than a write.
       Instant deadline = Instant.now().plus(WRITE);
-      Await.on(store.await(write(place, mutation.get(), deadline)), deadline);
+      Await.on(store.log().await(write(place, mutation.get(), deadline)), deadline);
     }
   }
 

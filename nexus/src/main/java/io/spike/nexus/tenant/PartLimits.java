@@ -63,7 +63,7 @@ public final class PartLimits {
     }
     Result<Long> written = writer.write(call, number,
         Mutation.of(folder, new ScopeLimited(ScopeLimited.AT_PATH, limits)));
-    Await.on(store.await(written.position().sequence()), call.deadline());
+    Await.on(store.log().await(written.position().sequence()), call.deadline());
     counting.count(number, folder, call.deadline());
     return new Result<>(store.scopes().find(number, folder).orElseThrow(), store.state().position());
   }

@@ -40,7 +40,7 @@ public final class RecordRetention {
     int number = tenants.existing(call, tenant);
     Result<Long> written = writer.write(call, number,
         Mutation.of(tenant, new AuditEvent.RetentionChanged(answers, denials)));
-    Await.on(store.await(written.position().sequence()), call.deadline());
+    Await.on(store.log().await(written.position().sequence()), call.deadline());
     return new Result<>(store.log().retention(number), written.position());
   }
 }

@@ -70,7 +70,7 @@ public final class TenantLifecycle {
     return reader.read(call, view -> {
       List<TenantView> all = new ArrayList<>();
       for (Tenant tenant : view.state().tenants().values()) {
-        String name = store.tenantName(tenant.number()).orElse("");
+        String name = store.tenants().name(tenant.number()).orElse("");
         if (!name.isEmpty()) {
           all.add(view(name, tenant));
         }
@@ -89,7 +89,7 @@ public final class TenantLifecycle {
     if (!allowed.equals(change) && allowed.settings().values().isEmpty() && !allowed.describes()) {
       return new Result<>(view(state, name), state.position());
     }
-    return written(call, name, List.of(mutation(number, name, store.describe(record(state, number)), allowed)));
+    return written(call, name, List.of(mutation(number, name, store.tenants().describe(record(state, number)), allowed)));
   }
 
   /** Closes the tenant's values to operators, or opens them; only its own pilot may open them. */
@@ -176,7 +176,7 @@ public final class TenantLifecycle {
         view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
     call.isDoneByEntry();
     long last = accepted.sequence() + mutations.size() - 1;
-    Await.on(store.await(last), call.deadline());
+    Await.on(store.log().await(last), call.deadline());
     return new Result<>(view(store.state(), name), new LogPosition(accepted.clusterEpoch(), last));
   }
 
@@ -185,7 +185,7 @@ public final class TenantLifecycle {
   }
 
   private TenantView view(String name, Tenant tenant) {
-    return new TenantView(name, tenant, store.describe(tenant), store.metadataLimits().use(tenant.number()));
+    return new TenantView(name, tenant, store.tenants().describe(tenant), store.metadataLimits().use(tenant.number()));
   }
 
   private static Tenant record(LogState state, int number) throws Failure {

@@ -41,7 +41,7 @@ public final class Tenants {
 
   /** The number in this node's view; 404 if unknown. For confirmed reads. */
   public int known(String name) throws Failure {
-    return store.tenant(name).orElseThrow(Tenants::unknown);
+    return store.tenants().number(name).orElseThrow(Tenants::unknown);
   }
 
   public static Failure unknown() {
@@ -50,7 +50,7 @@ public final class Tenants {
 
   /** The number; 404 only after this node has caught up. For writes to a tenant that must exist. */
   public int existing(Call call, String name) throws Exception {
-    Optional<Integer> number = store.tenant(name);
+    Optional<Integer> number = store.tenants().number(name);
     if (number.isPresent()) {
       return number.get();
     }
@@ -60,17 +60,17 @@ public final class Tenants {
 
   /** The number, creating a missing tenant if automatic creation is enabled. */
   public int existingOrNew(Call call, String name) throws Exception {
-    Optional<Integer> number = store.tenant(name);
+    Optional<Integer> number = store.tenants().number(name);
     if (number.isPresent() || !autoCreate) {
       return number.isPresent() ? number.get() : existing(call, name);
     }
-    Await.on(store.await(create(call, name)), call.deadline());
+    Await.on(store.log().await(create(call, name)), call.deadline());
     return known(name);
   }
 
   /** The number; empty if a write would create the tenant, and 404 if it would not. For dry runs. */
   public Optional<Integer> possible(String name) throws Failure {
-    Optional<Integer> number = store.tenant(name);
+    Optional<Integer> number = store.tenants().number(name);
     if (number.isEmpty() && !autoCreate) {
       throw unknown();
     }

@@ -103,7 +103,7 @@ public final class Tokens {
         wanted.type(), caller.login());
     byte[] claims = token.encode();
     byte[] whole = Arrays.copyOf(claims, claims.length + MAC);
-    System.arraycopy(store.notes().tokenMac(claims), 0, whole, claims.length, MAC);
+    System.arraycopy(store.metadata().tokenMac(claims), 0, whole, claims.length, MAC);
     return new Issued(text(whole), token);
   }
 
@@ -232,7 +232,7 @@ public final class Tokens {
       }
       byte[] claims = Arrays.copyOf(whole, whole.length - MAC);
       byte[] proof = Arrays.copyOfRange(whole, claims.length, whole.length);
-      return MessageDigest.isEqual(proof, Arrays.copyOf(store.notes().tokenMac(claims), MAC))
+      return MessageDigest.isEqual(proof, Arrays.copyOf(store.metadata().tokenMac(claims), MAC))
           ? Optional.of(Token.decode(claims))
           : Optional.empty();
     } catch (IllegalArgumentException _) {
@@ -252,7 +252,7 @@ public final class Tokens {
   }
 
   private Optional<Long> until(String hash) {
-    return store.notes().find(SYSTEM, TokenExpiry.name(hash)).map(Tokens::until);
+    return store.metadata().find(SYSTEM, TokenExpiry.name(hash)).map(Tokens::until);
   }
 
   private static long until(StoredMetadata.Note note) {
@@ -305,12 +305,12 @@ public final class Tokens {
   private boolean write(Call call, String text, long until) throws Exception {
     String name = TokenExpiry.name(hash(text));
     while (true) {
-      StoredMetadata.@Nullable Note old = store.notes().find(SYSTEM, name).orElse(null);
+      StoredMetadata.@Nullable Note old = store.metadata().find(SYSTEM, name).orElse(null);
       if (old != null && until(old) == 0) {
         return until == 0;
       }
       try {
-        Await.on(store.await(writer.write(call, SYSTEM, Mutation.of(name,
+        Await.on(store.log().await(writer.write(call, SYSTEM, Mutation.of(name,
             new MetadataCommand.WriteNote(old == null ? 0 : old.sequence()), new TokenExpiry(until).encode()))
             .position()
             .sequence()), call.deadline());
@@ -319,7 +319,7 @@ public final class Tokens {
         if (!(e.refusal() instanceof Refusal.VersionConflict)) {
           throw e;
         }
-        Await.on(store.await(e.sequence()), call.deadline());
+        Await.on(store.log().await(e.sequence()), call.deadline());
       }
     }
   }

@@ -126,7 +126,7 @@ final class ExpirySchedule {
     }
     entry.change().map(Change::path).filter(path -> !path.isEmpty() && Watch.covers(watched, path)).ifPresent(path -> {
       forget(path);
-      if (!store.isOpen(entry.tenant())) {
+      if (!store.keys().isOpen(entry.tenant())) {
         unload(entry.tenant());
       } else if (mayRead(path)) {
         add(snapshot(entry.sequence()), entry.tenant(), path);
@@ -164,7 +164,7 @@ final class ExpirySchedule {
       if (before != null && before.authorization == authorization) {
         continue;
       }
-      boolean wasOpen = store.isOpen(tenant);
+      boolean wasOpen = store.keys().isOpen(tenant);
       Set<String> known = before == null ? Set.of() : before.paths;
       int room = maxSecrets + known.size() - loaded.values().stream().mapToInt(each -> each.paths.size()).sum();
       Set<String> paths = candidates(snapshot, tenant, isOpen).limit(room + 1L)
@@ -198,7 +198,7 @@ final class ExpirySchedule {
   private Stream<String> candidates(MetadataReader.Snapshot snapshot, int tenant, IntPredicate isOpen) {
     String scope = call.principal().scope().map(Scope::root).orElse("");
     String prefix = watched.startsWith(scope) ? watched : scope;
-    Optional<String> name = store.tenantName(tenant);
+    Optional<String> name = store.tenants().name(tenant);
     String root = name.filter(own -> !own.isEmpty()).map(own -> "tenants/" + own + "/").orElse("");
     String start = prefix.startsWith(root) ? prefix : root;
     if (name.isEmpty() || !start.startsWith(prefix) || !isOpen.test(tenant) || !mayReadWithin(tenant, start)) {
@@ -206,18 +206,18 @@ final class ExpirySchedule {
     }
     Predicate<String> wanted = path -> Watch.covers(watched, path) && TenantPath.parse(path).tenant().equals(name.get())
         && mayRead(path);
-    if (!store.anyPath(start, wanted)) {
+    if (!store.secrets().anyPath(start, wanted)) {
       return Stream.of();
     }
     return (mayExpire(tenant, () -> snapshot.defaults(tenant).mayExpire())
-        ? store.paths(start, store.state()).stream()
-        : store.notes().paths(tenant, start.substring(root.length())).stream().map(root::concat)).filter(wanted);
+        ? store.secrets().paths(start, store.state()).stream()
+        : store.metadata().paths(tenant, start.substring(root.length())).stream().map(root::concat)).filter(wanted);
   }
 
   /** Avoids listing the names in a tenant where no policy lets the caller read anything. */
   private boolean mayReadWithin(int tenant, String place) {
     return !call.principal().isAuthorizedByPolicies() || IntStream.of(SYSTEM, tenant)
-        .anyMatch(owner -> store.policies(owner).allowsWithin(call.principal().toString(), place, Permission.READ));
+        .anyMatch(owner -> store.policies().of(owner).allowsWithin(call.principal().toString(), place, Permission.READ));
   }
 
   /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */
@@ -265,6 +265,6 @@ final class ExpirySchedule {
   /** The state after the whole proposal that the entry belongs to: the store has none in between. */
   private MetadataReader.Snapshot snapshot(long sequence) {
     Header header = store.log().requireEntry(sequence).header();
-    return metadata.asOf(store.asOf(sequence - header.ordinal() + header.count() - 1), null);
+    return metadata.asOf(store.history().asOf(sequence - header.ordinal() + header.count() - 1), null);
   }
 }

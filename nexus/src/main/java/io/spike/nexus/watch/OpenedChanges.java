@@ -5,7 +5,7 @@ import io.spike.api.Position;
 import io.spike.nexus.log.Clocks;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
@@ -62,7 +62,7 @@ final class OpenedChanges {
         kept.set(slot, there);
       }
     }
-    if (!store.isUnsealed()) {
+    if (!store.unsealing().isUnsealed()) {
       forget();
       throw new SealedException("the store is sealed");
     }
@@ -86,14 +86,14 @@ final class OpenedChanges {
         forget();
       }
       return new Opened(header.sequence(), header.logTime(), header.tenant(), false, Optional.empty(),
-          store.endedBy(entry), changesTenant);
+          store.policies().endedBy(entry), changesTenant);
     }
-    if (store.isOpen(header.tenant())) {
+    if (store.keys().isOpen(header.tenant())) {
       try {
         Optional<Change> change = change(entry);
         Opened opened = new Opened(header.sequence(), header.logTime(), header.tenant(), false, change,
-            store.endedBy(entry), false);
-        if (store.isOpen(header.tenant())) {
+            store.policies().endedBy(entry), false);
+        if (store.keys().isOpen(header.tenant())) {
           return opened;
         }
       } catch (SealedException _) {
@@ -107,10 +107,10 @@ final class OpenedChanges {
   private Optional<Change> change(Entry entry) {
     Header header = entry.header();
     try {
-      String tenant = store.tenantName(header.tenant())
+      String tenant = store.tenants().name(header.tenant())
           .orElseThrow(() -> new IllegalStateException("the entry has no name"));
       // Other metadata records belong to tokens, or hold a tenant's defaults.
-      return store.descriptor(header.sequence()).map(OpenedDescriptor::path)
+      return store.history().descriptor(header.sequence()).map(OpenedDescriptor::path)
           .flatMap(name -> header.kind().subject() == Subject.NOTE ? MetadataFields.path(name) : Optional.of(name))
           .filter(_ -> header.kind().subject() != Subject.NOTE || !metadata.isGuard(header))
           .map(name -> change(header, entry.event(), tenant, name));

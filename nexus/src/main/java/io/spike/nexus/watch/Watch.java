@@ -15,7 +15,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.EventStore;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
@@ -117,7 +117,7 @@ public final class Watch implements AutoCloseable {
       } catch (SealedException _) {
         // One tenant's missing keys do not end a multi-tenant watch: they arrive soon, or the tenant is sealed and
         // skipped.
-        lacksKeys = store.isUnsealed() && tenant().isEmpty();
+        lacksKeys = store.unsealing().isUnsealed() && tenant().isEmpty();
         if (!lacksKeys) {
           return List.of();
         }
@@ -176,7 +176,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private boolean mayReadAny() {
-    return store.allowsWithin(call.principal().toString(), path, Permission.READ);
+    return store.policies().allowsWithin(call.principal().toString(), path, Permission.READ);
   }
 
   private boolean gaveSomething(PolicySet ended) {
@@ -249,7 +249,7 @@ public final class Watch implements AutoCloseable {
 
   /** Whether a tenant's secrets can be read now; throws if the watch must wait for them. */
   private boolean isOpen(int tenant) {
-    boolean open = store.isOpen(tenant);
+    boolean open = store.keys().isOpen(tenant);
     if (!open && isHeldUpBy(tenant)) {
       throw new SealedException("the keys of a watched tenant are not available");
     }
@@ -275,7 +275,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private boolean isTenantUnavailable() {
-    return tenant().flatMap(store::tenant).filter(this::isHeldUpBy).isPresent();
+    return tenant().flatMap(store.tenants()::number).filter(this::isHeldUpBy).isPresent();
   }
 
   /**
@@ -287,9 +287,9 @@ public final class Watch implements AutoCloseable {
     if (tenant == null || tenant.state() == Tenant.State.ERASED) {
       return false;
     }
-    String root = "tenants/" + store.tenantName(number).orElse("") + "/";
+    String root = "tenants/" + store.tenants().name(number).orElse("") + "/";
     boolean inside = place.startsWith(root);
-    return store.isOpen(number)
+    return store.keys().isOpen(number)
         ? inside && tenant.state() != Tenant.State.ACTIVE
             && (!call.principal().isAuthorizedByPolicies() || mayReadAny())
         : inside || root.startsWith(place) && !tenant.isWithoutKeys();

@@ -131,7 +131,7 @@ public final class Watches implements AutoCloseable {
 
   /** One thread waits for the log, instead of one for each watch. */
   private Duration tell() throws Exception {
-    Await.on(store.await(told + 1));
+    Await.on(store.log().await(told + 1));
     told = store.state().sequence();
     wake();
     return GATHERED;

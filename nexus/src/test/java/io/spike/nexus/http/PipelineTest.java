@@ -14,7 +14,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.audit.Answer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Failure;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogState;
 import java.io.IOException;

@@ -61,7 +61,7 @@ class CoverageTest {
     try (SecretBytes key = Crypto.randomKey(); RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       apply(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
           Crypto.random(32), NODE));
-      store.unseal(key.duplicate());
+      store.unsealing().unseal(key.duplicate());
     }
     apply(store.control().distributed(NODE, 1));
     while (store.state().initialized().featureLevel() < 3) {
@@ -86,12 +86,12 @@ class CoverageTest {
   }
 
   private byte[] encrypt(int tenant, Mutation mutation) {
-    return store.encrypt(tenant, NODE, "r" + clock, clock + 1_000_000_000, store.state(), List.of(mutation));
+    return store.requests().encrypt(tenant, NODE, "r" + clock, clock + 1_000_000_000, store.state(), List.of(mutation));
   }
 
   private int createTenant(String name) throws IOException {
     apply(encrypt(0, new TenantMutation.CreateTenant(name)));
-    return store.tenant(name).orElseThrow();
+    return store.tenants().number(name).orElseThrow();
   }
 
   private void put(int tenant, String path) throws IOException {
@@ -157,7 +157,7 @@ class CoverageTest {
   }
 
   private void overflow(int tenant, Caller caller) throws IOException {
-    apply(store.encrypt(tenant, caller, "r" + clock, clock + 1_000_000_000, store.state(),
+    apply(store.requests().encrypt(tenant, caller, "r" + clock, clock + 1_000_000_000, store.state(),
         List.of(new DenialMutation("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
     clock += 1_000_000_000;
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Use;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;

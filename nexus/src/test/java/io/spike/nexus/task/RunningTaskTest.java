@@ -6,7 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

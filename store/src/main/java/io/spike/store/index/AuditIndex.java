@@ -95,7 +95,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /**
    * Opens or creates the index in {@code directory}.
    *
-   * @param unsealed supplies the keys; throws {@link io.spike.store.SealedException} while sealed
+   * @param unsealed supplies the keys; throws {@link io.spike.store.crypto.SealedException} while sealed
    */
   public static AuditIndex open(Path directory, LogStore log, Supplier<Unsealed> unsealed, PolicyOwners owners)
       throws IOException {
@@ -314,7 +314,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     return builds;
   }
 
-  /** A reader for one query, using the current keys. Throws {@link io.spike.store.SealedException} while sealed. */
+  /** A reader for one query, using the current keys. Throws {@link io.spike.store.crypto.SealedException} while sealed. */
   public IndexReader read() {
     return new IndexReader(rows, unsealed.get(), log.state().tenants().keySet(), missed.tenants());
   }

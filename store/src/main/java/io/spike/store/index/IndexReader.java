@@ -1,8 +1,8 @@
 package io.spike.store.index;
 
-import io.spike.store.SealedException;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.RowCipher;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.projection.Unsealed;

@@ -1,8 +1,5 @@
 package io.spike.store.projection;
 
-import io.spike.store.SealedException;
-import io.spike.store.tenant.TenantSetting;
-import io.spike.store.tenant.Tenant;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.CipherKeys;
 import io.spike.store.crypto.Crypto;
@@ -11,6 +8,7 @@ import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.RootKeys;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.UnopenableException;
@@ -23,8 +21,10 @@ import io.spike.store.entry.PartInfo;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
+import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDecider;
 import io.spike.store.tenant.TenantEvent;
+import io.spike.store.tenant.TenantSetting;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

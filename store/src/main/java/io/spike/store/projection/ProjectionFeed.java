@@ -1,8 +1,8 @@
 package io.spike.store.projection;
 
 import io.spike.api.Backoff;
-import io.spike.store.SealedException;
 import io.spike.store.codec.EntryCodec;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;

@@ -1,6 +1,6 @@
 package io.spike.store.projection;
 
-import io.spike.store.SealedException;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.UnopenableException;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;

@@ -1,7 +1,7 @@
 package io.spike.store.projection;
 
-import io.spike.store.SealedException;
 import io.spike.store.crypto.RootKeys;
+import io.spike.store.crypto.SealedException;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;

@@ -44,7 +44,7 @@ class StateRootTest {
   @Test
   void itSaysWhatEverythingBeforeItAddedUpToWhoeverProposesSealedOrNot() {
     try (StoreFixture f = fixture()) {
-      f.store.seal();
+      f.store.unsealing().seal();
       LogState before = f.store.state();
       long sequence = f.accept(f.store.control().stateRoot(ALL)).sequence();
       Entry entry = f.store.log().entry(sequence).orElseThrow();
@@ -199,7 +199,7 @@ class StateRootTest {
     List<ComparisonPoint> points = new ArrayList<>();
     FrozenRows last;
     try (StoreFixture f = fixture()) {
-      f.store.seal();
+      f.store.unsealing().seal();
       f.store.log().compareWith(points::add);
       f.apply(f.store.control().stateRoot(ALL));
       f.apply(f.store.control().stateRoot(ALL));

@@ -110,12 +110,12 @@ class HostileEntriesIT {
             isServed(f.store, steady);
             f.unseal(sealed);
             isServed(sealed, steady);
-            sealed.seal();
+            sealed.unsealing().seal();
             f.put(steady, "steady", "{\"a\":1}");
           }
         }
       }
-      assertThat(f.store.skipped()).isPositive();
+      assertThat(f.store.unsealing().skippedEntries()).isPositive();
     }
   }
 
@@ -133,7 +133,7 @@ class HostileEntriesIT {
           List.of(new Proposal(0, sound.actor(), sound.request(), 0, 0, 0, 1, List.of(faulty)).encode())));
       assertThatThrownBy(() -> f.unseal(store)).isInstanceOf(IllegalStateException.class)
           .hasMessage("cannot unwrap the keys of the system tenant");
-      assertThat(store.isUnsealed()).isFalse();
+      assertThat(store.unsealing().isUnsealed()).isFalse();
     }
   }
 
@@ -156,12 +156,12 @@ class HostileEntriesIT {
   }
 
   private static void isServed(EventStore store, int steady) {
-    assertThat(store.tenant("steady")).contains(steady);
-    assertThat(store.paths("", store.state())).contains("tenants/steady/steady");
-    assertThat(store.secret(steady, "steady").flatMap(secret -> secret.live(0)).flatMap(store::value))
+    assertThat(store.tenants().number("steady")).contains(steady);
+    assertThat(store.secrets().paths("", store.state())).contains("tenants/steady/steady");
+    assertThat(store.secrets().find(steady, "steady").flatMap(secret -> secret.live(0)).flatMap(store.secrets()::value))
         .map(value -> new String(value, StandardCharsets.UTF_8)).contains("{\"a\":1}");
-    assertThat(store.allowing(CALLER, "tenants/steady/steady", Permission.READ)).map(ActivePolicy::name)
+    assertThat(store.policies().allowing(CALLER, "tenants/steady/steady", Permission.READ)).map(ActivePolicy::name)
         .contains("steady");
-    assertThat(store.allowing(CALLER, "tenants/steady/steady", Permission.WRITE)).isEmpty();
+    assertThat(store.policies().allowing(CALLER, "tenants/steady/steady", Permission.WRITE)).isEmpty();
   }
 }

@@ -44,7 +44,7 @@ class Invariant04ExactlyOnceTest {
       byte[] proposal = f.encrypt(0, "r", write("a", "{}"));
       List<Outcome> outcomes = f.apply(proposal, proposal);
       assertThat(((Outcome.Accepted) outcomes.get(1)).repeated()).isTrue();
-      assertThat(f.store.secret(0, "a").orElseThrow().highest()).isEqualTo(1);
+      assertThat(f.store.secrets().find(0, "a").orElseThrow().highest()).isEqualTo(1);
     }
   }
 
@@ -65,13 +65,13 @@ class Invariant04ExactlyOnceTest {
     Caller bob = new Caller("spiffe://spike.ist/workload/bob", "policy p version 1", "127.0.0.1");
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Outcome.Accepted first = f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
-      byte[] same = f.store.encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(),
+      byte[] same = f.store.requests().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(),
           List.of(write("a", "{\"k\":\"v\"}")));
       Outcome.Accepted second = f.accept(same);
       assertThat(second.repeated()).isFalse();
       assertThat(second.sequence()).isGreaterThan(first.sequence());
       assertThat(f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}"))).sequence()).isEqualTo(first.sequence());
-      byte[] other = f.store.encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(), List.of(write("a", "{}")));
+      byte[] other = f.store.requests().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(), List.of(write("a", "{}")));
       assertThat(refusal(f.apply(other).getFirst())).isEqualTo(new Refusal.RequestReused());
     }
   }

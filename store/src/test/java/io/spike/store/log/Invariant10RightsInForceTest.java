@@ -47,7 +47,7 @@ class Invariant10RightsInForceTest {
 
   private static byte[] encrypt(StoreFixture f, int tenant, String request, LogState authorizedBy,
       Mutation... mutations) {
-    return f.store.encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, authorizedBy, List.of(mutations));
+    return f.store.requests().encrypt(tenant, ALICE, request, f.clock + FIVE_MINUTES, authorizedBy, List.of(mutations));
   }
 
   private static Header header(StoreFixture f, Outcome.Accepted accepted) {
@@ -100,7 +100,7 @@ class Invariant10RightsInForceTest {
       LogState before = f.store.state();
       byte[] creation = f.encrypt(0, new TenantMutation.CreateTenant("pepsi"));
       f.accept(creation);
-      int pepsi = f.store.tenant("pepsi").orElseThrow();
+      int pepsi = f.store.tenants().number("pepsi").orElseThrow();
       byte[] system = encrypt(f, 0, "in the system tenant", before, write("a", "{}"));
       byte[] old = encrypt(f, pepsi, "r", before, write("a", "{}"));
       byte[] current = encrypt(f, pepsi, "r", f.store.state(), write("a", "{}"));
@@ -212,23 +212,23 @@ class Invariant10RightsInForceTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
-      assertThat(f.store.hasPermissionsOf(before)).isTrue();
+      assertThat(f.store.policies().isUnchangedSince(before)).isTrue();
       watch.set(step -> {
         if (step == DiskStep.AFTER_BATCH) {
           LogState view = f.store.state();
           seen.add("row " + f.store.log().entry(before.sequence() + 1).isPresent() + ", view "
-              + (view.sequence() > before.sequence()) + ", rights " + f.store.hasPermissionsOf(view));
+              + (view.sequence() > before.sequence()) + ", rights " + f.store.policies().isUnchangedSince(view));
         }
       });
       f.createTenant("pepsi");
       watch.set(DiskWatch.NONE);
       assertThat(seen).containsExactly("row true, view false, rights false");
-      assertThat(f.store.hasPermissionsOf(before)).isFalse();
-      assertThat(f.store.hasPermissionsOf(f.store.state())).isTrue();
+      assertThat(f.store.policies().isUnchangedSince(before)).isFalse();
+      assertThat(f.store.policies().isUnchangedSince(f.store.state())).isTrue();
 
       LogState created = f.store.state();
       f.put(0, "a", "{}");
-      assertThat(f.store.hasPermissionsOf(created)).as("a write changes no rights").isTrue();
+      assertThat(f.store.policies().isUnchangedSince(created)).as("a write changes no rights").isTrue();
     }
   }
 
@@ -242,13 +242,13 @@ class Invariant10RightsInForceTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       String alice = "spiffe://spike.ist/alice";
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.allowing(alice, "a", Permission.WRITE)).isPresent();
+      assertThat(f.store.policies().allowing(alice, "a", Permission.WRITE)).isPresent();
       byte[] write = encrypt(f, 0, "r", f.store.state(), write("a", "{}"));
       byte[] revocation = f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty())));
       List<Outcome> outcomes = f.apply(revocation, write);
       assertThat(outcomes.getFirst()).isInstanceOf(Outcome.Accepted.class);
       assertThat(refusal(outcomes.getLast())).isEqualTo(new Refusal.StaleAuthorization());
-      assertThat(f.store.allowing(alice, "a", Permission.WRITE)).isEmpty();
+      assertThat(f.store.policies().allowing(alice, "a", Permission.WRITE)).isEmpty();
     }
   }
 
@@ -259,12 +259,12 @@ class Invariant10RightsInForceTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
-      watch.set(step -> seen.add(f.store.policies(0).size() + " policies, rights " + f.store.hasPermissionsOf(before)));
+      watch.set(step -> seen.add(f.store.policies().of(0).size() + " policies, rights " + f.store.policies().isUnchangedSince(before)));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       watch.set(DiskWatch.NONE);
       assertThat(seen).isNotEmpty().allMatch("0 policies, rights false"::equals);
-      assertThat(f.store.policies(0).size()).isEqualTo(1);
-      assertThat(f.store.hasPermissionsOf(f.store.state())).isTrue();
+      assertThat(f.store.policies().of(0).size()).isEqualTo(1);
+      assertThat(f.store.policies().isUnchangedSince(f.store.state())).isTrue();
     }
   }
 
@@ -277,18 +277,18 @@ class Invariant10RightsInForceTest {
       LogState before = f.store.state();
       f.accept(
           f.encrypt(pepsi, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.hasPermissionsOf(before, "tenants/coke/a")).isTrue();
-      assertThat(f.store.hasPermissionsOf(before, "a")).isTrue();
-      assertThat(f.store.hasPermissionsOf(before, "tenants/pepsi/a")).isFalse();
+      assertThat(f.store.policies().isUnchangedSince(before, "tenants/coke/a")).isTrue();
+      assertThat(f.store.policies().isUnchangedSince(before, "a")).isTrue();
+      assertThat(f.store.policies().isUnchangedSince(before, "tenants/pepsi/a")).isFalse();
 
       f.createTenant("new");
-      assertThat(f.store.hasPermissionsOf(before, "tenants/new/a")).as("it was judged where nobody had rights")
+      assertThat(f.store.policies().isUnchangedSince(before, "tenants/new/a")).as("it was judged where nobody had rights")
           .isFalse();
       LogState then = f.store.state();
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.hasPermissionsOf(then, "tenants/coke/a")).as("the system tenant's count everywhere").isFalse();
-      f.store.seal();
-      assertThat(f.store.hasPermissionsOf(before, "tenants/coke/a")).isFalse();
+      assertThat(f.store.policies().isUnchangedSince(then, "tenants/coke/a")).as("the system tenant's count everywhere").isFalse();
+      f.store.unsealing().seal();
+      assertThat(f.store.policies().isUnchangedSince(before, "tenants/coke/a")).isFalse();
     }
   }
 

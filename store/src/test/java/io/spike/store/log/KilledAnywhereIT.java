@@ -123,7 +123,7 @@ class KilledAnywhereIT {
   }
 
   private static String value(EventStore store, int tenant, String path) {
-    return store.secret(tenant, path).flatMap(s -> s.live(0)).flatMap(store::value).map(String::new).orElse("");
+    return store.secrets().find(tenant, path).flatMap(s -> s.live(0)).flatMap(store.secrets()::value).map(String::new).orElse("");
   }
 
   @Test
@@ -132,7 +132,7 @@ class KilledAnywhereIT {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"), steps::add)) {
       f.put(0, "a", "{}");
       steps.clear();
-      f.store.seal();
+      f.store.unsealing().seal();
       f.unseal(f.store);
       assertThat(f.value(0, "a", 0)).isEqualTo("{}");
       assertThat(steps).isEmpty();

@@ -81,9 +81,9 @@ class RandomHistoryIT {
           .isEqualTo(end.root());
       live.unseal(mirror.store);
       for (int tenant : tenants) {
-        assertThat(mirror.store.paths("", end)).isEqualTo(live.store.paths("", end));
+        assertThat(mirror.store.secrets().paths("", end)).isEqualTo(live.store.secrets().paths("", end));
         assertThat(policies(mirror.store, tenant)).isEqualTo(policies(live.store, tenant));
-        assertThat(live.store.policies(tenant).size()).isPositive();
+        assertThat(live.store.policies().of(tenant).size()).isPositive();
         nothingVanished(live.store, tenant, written);
         nothingVanished(mirror.store, tenant, written);
         readable(live.store, tenant, written);
@@ -165,7 +165,7 @@ class RandomHistoryIT {
   }
 
   private static List<String> policies(EventStore store, int tenant) {
-    return store.policies(tenant).all().stream().map(policy -> policy + " " + policy.sequence() + " "
+    return store.policies().of(tenant).all().stream().map(policy -> policy + " " + policy.sequence() + " "
         + policy.created() + " " + policy.updated() + " " + policy.text().spiffeIdPattern()).toList();
   }
 
@@ -174,7 +174,7 @@ class RandomHistoryIT {
     for (String key : written.keySet()) {
       String[] parts = key.split(" ", -1);
       if (parts[0].equals(String.valueOf(tenant))) {
-        Secret secret = store.secret(tenant, parts[1]).orElseThrow();
+        Secret secret = store.secrets().find(tenant, parts[1]).orElseThrow();
         long version = Long.parseLong(parts[2]);
         assertThat(secret.highest()).as(key).isGreaterThanOrEqualTo(version);
         assertThat(secret.version(version).isPresent() || version < secret.versions().getFirst().number()).as(key)
@@ -187,13 +187,13 @@ class RandomHistoryIT {
   private static void readable(EventStore store, int tenant, Map<String, String> written) {
     for (int i = 0; i < PATHS; i++) {
       String path = "p" + i;
-      for (Secret.Version version : store.secret(tenant, path).map(Secret::versions).orElse(List.of())) {
+      for (Secret.Version version : store.secrets().find(tenant, path).map(Secret::versions).orElse(List.of())) {
         if (version.destroyed() == 0) {
-          assertThat(store.value(version)).as(path + " " + version.number()).map(
+          assertThat(store.secrets().value(version)).as(path + " " + version.number()).map(
               value -> new String(value, StandardCharsets.UTF_8))
               .contains(written.getOrDefault(tenant + " " + path + " " + version.number(), "never acknowledged"));
         } else {
-          assertThat(store.value(version)).as("destroyed").isEmpty();
+          assertThat(store.secrets().value(version)).as("destroyed").isEmpty();
         }
       }
     }

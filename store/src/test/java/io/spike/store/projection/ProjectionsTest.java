@@ -120,7 +120,7 @@ class ProjectionsTest {
     for (int i = 0; i < 50; i++) {
       f.put(0, "p" + i, "{}");
     }
-    assertThat(f.store.paths("p", f.store.state())).hasSize(50);
+    assertThat(f.store.secrets().paths("p", f.store.state())).hasSize(50);
     assertWhole(quick);
     assertThat(progress("slow")).isEqualTo(new ProjectionProgress("slow", State.BUILDING, 0, newest(), ""));
     go.countDown();
@@ -179,7 +179,7 @@ class ProjectionsTest {
     List<String> paths = new ArrayList<>();
     List<State> seen = new ArrayList<>();
     f.put(0, "a", "{}");
-    f.store.seal();
+    f.store.unsealing().seal();
     Told reader = new Told("reader") {
       @Override
       void before(StoredEntry next) {
@@ -187,7 +187,7 @@ class ProjectionsTest {
           seen.add(progress("reader").state());
         }
         asked.countDown();
-        f.store.descriptor(next.header().sequence()).ifPresent(opened -> paths.add(opened.path()));
+        f.store.history().descriptor(next.header().sequence()).ifPresent(opened -> paths.add(opened.path()));
       }
     };
     f.store.projections().add(reader);
@@ -217,7 +217,7 @@ class ProjectionsTest {
       }
       other.store.replica().copyTo(directory.resolve("other"));
     }
-    f.store.seal();
+    f.store.unsealing().seal();
     f.store.replica().replaceWith(directory.resolve("other"));
     projection.await(newest(), 1);
     assertWhole(projection);

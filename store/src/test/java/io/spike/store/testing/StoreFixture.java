@@ -96,7 +96,7 @@ public final class StoreFixture implements AutoCloseable {
 
   /** Unseals another store of the same cluster. */
   public void unseal(EventStore other) {
-    if (!other.unseal(SecretBytes.copyOf(root))) {
+    if (!other.unsealing().unseal(SecretBytes.copyOf(root))) {
       throw new AssertionError("the fixture's root key was refused");
     }
   }
@@ -143,7 +143,7 @@ public final class StoreFixture implements AutoCloseable {
 
   /** Encrypts a wish under a given request id. */
   public byte[] encrypt(int tenant, String requestId, Mutation... mutations) {
-    return store.encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(mutations));
+    return store.requests().encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(mutations));
   }
 
   /** A wish to write {@code json} at {@code path}. */
@@ -160,7 +160,7 @@ public final class StoreFixture implements AutoCloseable {
   /** Creates a tenant and returns its number. */
   public int createTenant(String name) {
     accept(encrypt(0, new TenantMutation.CreateTenant(name)));
-    return store.tenant(name).orElseThrow();
+    return store.tenants().number(name).orElseThrow();
   }
 
   /** Has all values pruned that no reader was given for the history time, as a leader does: from where it was the last time. */
@@ -176,7 +176,7 @@ public final class StoreFixture implements AutoCloseable {
 
   /** The live value at a version, 0 for the current one; empty text when there is none. */
   public String value(int tenant, String path, long version) {
-    return store.secret(tenant, path).flatMap(s -> s.live(version)).flatMap(store::value)
+    return store.secrets().find(tenant, path).flatMap(s -> s.live(version)).flatMap(store.secrets()::value)
         .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
   }
 

@@ -1,0 +1,97 @@
+package io.spike.store;
+
+import io.spike.store.crypto.Payload;
+import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Header;
+import io.spike.store.entry.Part;
+import io.spike.store.log.LogState;
+import io.spike.store.log.LogStore;
+import io.spike.store.projection.EntryOpener;
+import io.spike.store.projection.OpenedDescriptor;
+import io.spike.store.projection.Unsealed;
+import java.util.Optional;
+
+/**
+ * Reads the past: the store as of an entry, and what an entry recorded. Thread-safe; anything that needs a key throws
+ * {@link SealedException} while sealed.
+ */
+public final class LogHistory {
+
+  private final LogStore log;
+  private final Unsealing unsealing;
+  private final StoredTenants tenants;
+  private final StoredSecrets secrets;
+  private final StoredPolicies policies;
+
+  LogHistory(LogStore log, Unsealing unsealing, StoredTenants tenants, StoredSecrets secrets, StoredPolicies policies) {
+    this.log = log;
+    this.unsealing = unsealing;
+    this.tenants = tenants;
+    this.secrets = secrets;
+    this.policies = policies;
+  }
+
+  /**
+   * The store as of an entry. For a sequence in the middle of a proposal's entries, as of the entry before that
+   * proposal.
+   *
+   * @param sequence an entry in the current view
+   * @throws IllegalArgumentException for any other sequence
+   */
+  public Past asOf(long sequence) {
+    if (sequence < 1 || sequence > log.state().sequence()) {
+      throw new IllegalArgumentException("sequence " + sequence + " is outside the applied range, 1 to "
+          + log.state().sequence());
+    }
+    Header header = log.requireEntry(sequence).header();
+    boolean whole = header.ordinal() == header.count() - 1;
+    return new Past(log, tenants, secrets, policies, whole ? sequence : sequence - header.ordinal() - 1);
+  }
+
+  /**
+   * The newest sequence whose log time is not after {@code instant}; 0 before the first entry.
+   *
+   * @param instant nanoseconds since 1970
+   * @param view later instants resolve to its newest entry
+   */
+  public long sequenceAt(long instant, LogState view) {
+    return log.sequenceAt(instant, view.sequence());
+  }
+
+  /**
+   * The descriptor (who, what, why) of the entry at {@code sequence}, with the data to verify its commitment.
+   *
+   * @return empty if there is no such entry or its descriptor was removed
+   */
+  public Optional<OpenedDescriptor> descriptor(long sequence) {
+    return opened(sequence, Part.DESCRIPTOR, (opener, header, stored) -> opener.openedDescriptor(header, stored));
+  }
+
+  /**
+   * The policy text that the entry at {@code sequence} wrote, in committed form and with the data to verify the
+   * commitment; empty for other entries.
+   */
+  public Optional<Payload.Opened> policyText(long sequence) {
+    return opened(sequence, Part.VALUE, (opener, header, stored) -> opener.policyText(header, stored));
+  }
+
+  /** Decrypts one payload of an entry. */
+  @FunctionalInterface
+  private interface Opening<T> {
+    T open(EntryOpener opener, Header header, byte[] stored) throws UnopenableException;
+  }
+
+  private <T> Optional<T> opened(long sequence, Part part, Opening<T> opening) {
+    Unsealed open = unsealing.open();
+    return log.payload(sequence, part).map(stored -> {
+      try {
+        return opening.open(open.opener(), log.requireEntry(sequence).header(), stored);
+      } catch (UnopenableException e) {
+        // Missing tenant keys do not mean that the entry is corrupt.
+        Unsealing.keys(open, log.requireEntry(sequence).header().tenant());
+        throw new IllegalStateException(part + " of entry " + sequence + " cannot be decrypted: " + e.getMessage(), e);
+      }
+    });
+  }
+}

@@ -1,0 +1,63 @@
+package io.spike.store;
+
+import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.TenantKeys;
+import io.spike.store.log.LogState;
+import io.spike.store.log.LogStore;
+import io.spike.store.projection.Unsealed;
+import io.spike.store.proposal.Caller;
+import io.spike.store.proposal.Encrypter;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.tenant.TenantMutation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Encrypts callers' requests into proposals, and finds the entries that they wrote. Thread-safe; throws
+ * {@link SealedException} if this node does not have the tenant's keys.
+ */
+public final class RequestProposals {
+
+  private final LogStore log;
+  private final Unsealing unsealing;
+
+  RequestProposals(LogStore log, Unsealing unsealing) {
+    this.log = log;
+    this.unsealing = unsealing;
+  }
+
+  /**
+   * Encrypts one caller's mutations in one tenant into a proposal.
+   *
+   * @param tenant tenant number; 0 for a {@link TenantMutation}
+   * @param requestId as the client sent it
+   * @param validUntil nanoseconds since 1970
+   * @param authorizedBy the view that the mutations were authorized against
+   */
+  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
+      List<Mutation> mutations) {
+    return encrypt(tenant, caller, requestId, validUntil, authorizedBy, authorizedBy.largestTenant() + 1, mutations);
+  }
+
+  /**
+   * Like the other {@code encrypt}, for mutations that create a tenant.
+   *
+   * @param nextTenant the new tenant's number; the log accepts it only if it leaves no gap
+   */
+  public byte[] encrypt(int tenant, Caller caller, String requestId, long validUntil, LogState authorizedBy,
+      int nextTenant, List<Mutation> mutations) {
+    Unsealed open = unsealing.open();
+    TenantKeys keys = Unsealing.keys(open, tenant);
+    Encrypter.Bounds bounds = new Encrypter.Bounds(validUntil, authorizedBy.authorization(tenant),
+        authorizedBy.authorization(0));
+    return Encrypter.encrypt(open.keys().root(), open.keys(), keys,
+        new AtEncryption(log, keys, open.scopes(), authorizedBy, nextTenant), caller, requestId, bounds,
+        mutations);
+  }
+
+  /** The first entry that a caller's request wrote; empty if it wrote none, or the log no longer remembers it. */
+  public Optional<Long> firstEntryOf(int tenant, String caller, String requestId) {
+    TenantKeys keys = Unsealing.keys(unsealing.open(), tenant);
+    return log.firstEntryOf(tenant, keys.actor(caller), keys.request(requestId));
+  }
+}

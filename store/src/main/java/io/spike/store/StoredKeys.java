@@ -1,0 +1,49 @@
+package io.spike.store;
+
+import io.spike.store.cluster.Cluster;
+import io.spike.store.crypto.CipherKeys;
+import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.log.LogStore;
+
+/**
+ * Gives access to the keys that this node holds. Thread-safe; except for {@link #isRootKey}, throws
+ * {@link SealedException} while sealed.
+ */
+public final class StoredKeys {
+
+  private final LogStore log;
+  private final Unsealing unsealing;
+
+  StoredKeys(LogStore log, Unsealing unsealing) {
+    this.log = log;
+    this.unsealing = unsealing;
+  }
+
+  /** Whether {@code candidate} is a valid root key for the applied state; constant-time. */
+  public boolean isRootKey(SecretBytes candidate) {
+    Cluster cluster = log.state().initialized();
+    return cluster.openEpochs().stream()
+        .anyMatch(epoch -> RootKey.matches(candidate, cluster.clusterId(), epoch.number(), epoch.keyCheck()));
+  }
+
+  /** The root key while unsealed; still owned by the store. */
+  public SecretBytes rootKey() {
+    return unsealing.open().keys().root().key();
+  }
+
+  /** The cipher keys of a tenant that this view knows; still owned by the store. */
+  public CipherKeys cipherKeys(int tenant) {
+    return unsealing.open().keys().cipherOf(tenant)
+        .orElseThrow(() -> new SealedException("the cipher keys of tenant " + tenant + " are not loaded"));
+  }
+
+  /**
+   * Whether this node can decrypt a tenant's data and has loaded all of it. False if the tenant is sealed or its
+   * tenant-held key is not here yet.
+   */
+  public boolean isOpen(int tenant) {
+    return !unsealing.open().isClosed(tenant);
+  }
+}

@@ -1,0 +1,44 @@
+package io.spike.store;
+
+import io.spike.store.crypto.SealedException;
+import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Part;
+import io.spike.store.log.LogStore;
+import io.spike.store.tenant.Tenant;
+import io.spike.store.tenant.TenantDescription;
+import java.util.Optional;
+
+/** Reads the names and descriptions of tenants. Thread-safe; throws {@link SealedException} while sealed. */
+public final class StoredTenants {
+
+  private final LogStore log;
+  private final Unsealing unsealing;
+
+  StoredTenants(LogStore log, Unsealing unsealing) {
+    this.log = log;
+    this.unsealing = unsealing;
+  }
+
+  /** The number of a tenant by name, "" for the system tenant. */
+  public Optional<Integer> number(String name) {
+    return unsealing.open().tenants().number(name);
+  }
+
+  /** The name of a tenant by number, "" for the system tenant; empty for an unknown one. */
+  public Optional<String> name(int number) {
+    return unsealing.open().tenants().name(number);
+  }
+
+  /** A tenant's description; empty if it was removed. */
+  public TenantDescription describe(Tenant tenant) {
+    long entry = tenant.life().described();
+    Optional<byte[]> stored = entry == 0 ? Optional.empty() : log.payload(entry, Part.VALUE);
+    try {
+      return stored.isEmpty()
+          ? TenantDescription.NONE
+          : TenantDescription.decode(unsealing.open().opener().value(log.requireEntry(entry).header(), stored.get()));
+    } catch (UnopenableException e) {
+      throw new IllegalStateException("cannot decrypt the description in entry " + entry + ": " + e.getMessage(), e);
+    }
+  }
+}
