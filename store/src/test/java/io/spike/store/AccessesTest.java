@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes answered, from the moment a record is encrypted until it is read out of the log. */
+/** Access records, from encryption until they are read from the log. */
 class AccessesTest {
 
   private static final String NODE = "nexus-2";
@@ -61,7 +61,7 @@ class AccessesTest {
   }
 
   @Test
-  void recordsAreReadOutOfTheirEntryAndEachNodeAndTenantCountsByItself() {
+  void recordsAreSequencedPerNodeAndTenant() {
     long first = f.accept(frame(pepsi, 1, "a", "b")).sequence();
     f.refuse(frame(pepsi, 2, "b", "c"), new Refusal.NothingNew());
     long second = f.accept(frame(pepsi, 3, "c")).sequence();
@@ -76,9 +76,9 @@ class AccessesTest {
     assertThat(requests(1)).as("an entry of another kind").isEmpty();
   }
 
-  /** What waits on a disk opens whatever was rotated meanwhile, and nothing comes under a key that may go. */
+  /** Spooled records stay readable across rotations, and no new record is encrypted under a key that may be retired. */
   @Test
-  void aRotationOfTheTenantsKeyLosesNoRecordThatWaitsNorAnyThatIsThere() throws Exception {
+  void tenantKeyRotationKeepsSpooledAndLoggedRecords() throws Exception {
     byte[] waiting = f.store.accesses().encrypt("pepsi", record("waited")).encrypted();
     long recorded = f.accept(frame(pepsi, 1, "a")).sequence();
     byte[] old = frame(pepsi, 2, "b");
@@ -98,7 +98,7 @@ class AccessesTest {
   }
 
   @Test
-  void whatWaitsSaysNothingToAnotherTenantAndNothingChangedPasses() {
+  void spooledRecordIsTenantBoundAndAuthenticated() {
     Accesses.EncryptedRecord encrypted = f.store.accesses().encrypt("pepsi", record("r"));
     byte[] waiting = encrypted.encrypted();
     assertThat(encrypted.tenant()).isEqualTo(pepsi);
@@ -113,12 +113,12 @@ class AccessesTest {
   }
 
   @Test
-  void whatANodeWithoutKeysAnsweredIsReadOnceItHasThemAndByNobodyBefore() throws Exception {
+  void recordWrittenWhileSealedIsReadableAfterUnseal() throws Exception {
     f.store.unsealing().seal();
     Accesses.EncryptedRecord waiting = f.store.accesses().encrypt("", record("sealed"));
     assertThat(waiting.tenant()).isZero();
     assertThatThrownBy(() -> f.store.accesses().encrypt("pepsi", record("sealed")))
-        .as("it would be in no tenant's sight")
+        .as("the tenant could not see the record")
         .isInstanceOf(SealedException.class);
     assertThat(new String(waiting.encrypted(), ISO_8859_1)).doesNotContain("spiffe", "cipher");
     assertThatThrownBy(() -> f.store.accesses().decrypt(0, waiting.encrypted())).isInstanceOf(SealedException.class);
@@ -130,7 +130,7 @@ class AccessesTest {
   }
 
   @Test
-  void recordsAreTakenBehindASealAndBothReplaysGiveTheLiveState() throws IOException {
+  void recordsAreAcceptedWhileSealedAndReplayConsistently() throws IOException {
     byte[] underWay = frame(pepsi, 1, "a", "b", "c");
     f.accept(f.store.control().seal(StoreFixture.ALICE));
     f.accept(underWay);

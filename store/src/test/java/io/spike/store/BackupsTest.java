@@ -33,7 +33,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backup holds all of a log, tells when it does not, and an empty log goes on from it. */
+/** A backup holds the whole log, is checked for damage, and restores into an empty log. */
 class BackupsTest {
 
   @TempDir
@@ -61,7 +61,7 @@ class BackupsTest {
   }
 
   @Test
-  void anEmptyLogGoesOnFromABackupInAnotherEpochAndOnAllNodesAlike() throws Exception {
+  void restoreStartsNewEpochIdenticallyOnAllNodes() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         EventStore one = EventStore.open(directory.resolve("one"));
         EventStore two = EventStore.open(directory.resolve("two"))) {
@@ -74,7 +74,7 @@ class BackupsTest {
       live.put(0, "a", "{\"k\":\"too late\"}");
 
       Backups.fill(one.replica(), new ByteArrayInputStream(file));
-      // Another split into entries of the Raft log, and parts that come twice.
+      // A different split into Raft entries, with every chunk duplicated.
       List<byte[]> all = new ArrayList<>();
       parts(file).forEach(part -> all.addAll(List.of(part, part)));
       two.replica().apply(new RaftPosition(3, 7), BatchFrame.encode(0, all));
@@ -96,7 +96,7 @@ class BackupsTest {
   }
 
   @Test
-  void whatIsFilledIsThereAfterARestart() throws Exception {
+  void partialRestoreResumesAfterRestart() throws Exception {
     Path place = directory.resolve("restarted");
     try (StoreFixture live = ready(directory.resolve("live"))) {
       live.put(0, "a", "{}");
@@ -107,7 +107,7 @@ class BackupsTest {
       }
       try (EventStore rest = EventStore.open(place)) {
         assertThat(rest.state().cluster()).isNull();
-        // The entry comes again: its parts are known.
+        // The first chunks are repeated and recognized.
         rest.replica().apply(new RaftPosition(1, 1), BatchFrame.encode(0, parts));
         root = rest.state().root();
         assertThat(rest.state().position().clusterEpoch()).isEqualTo(2);
@@ -121,7 +121,7 @@ class BackupsTest {
   }
 
   @Test
-  void aLogThatIsBeingFilledTakesNothingElseAndAFullOneTakesNoPart() throws Exception {
+  void restoreAndOtherProposalsExcludeEachOther() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         StoreFixture empty = StoreFixture.uninitialized(directory.resolve("empty"))) {
       live.put(0, "a", "{}");
@@ -162,7 +162,7 @@ class BackupsTest {
   }
 
   @Test
-  void aChangedByteAnywhereIsFound() throws Exception {
+  void corruptOrTruncatedBackupIsDetected() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"))) {
       live.put(0, "a", "{}");
       byte[] file = backup(live);
@@ -178,7 +178,7 @@ class BackupsTest {
   }
 
   @Test
-  void aRehearsalProvesABackupOfThisClusterAlone() throws Exception {
+  void rehearsalRejectsBackupOfAnotherCluster() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live")); StoreFixture other = ready(directory.resolve("other"))) {
       live.put(0, "a", "{}");
       byte[] file = backup(live);
@@ -191,7 +191,7 @@ class BackupsTest {
   }
 
   @Test
-  void anEarlierPositionCanBeHadFromALaterBackup() throws Exception {
+  void backupRestoresToEarlierPosition() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         EventStore whole = EventStore.open(directory.resolve("whole"));
         EventStore back = EventStore.open(directory.resolve("back"))) {
@@ -223,7 +223,7 @@ class BackupsTest {
   }
 
   @Test
-  void noPositionIsHadWhoseKeysOrValuesWentForGoodSince() throws Exception {
+  void positionBeforeKeyMoveOrErasureIsNotRestorable() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"))) {
       int held = live.createTenant("held");
       int erased = live.createTenant("erased");
@@ -261,7 +261,7 @@ class BackupsTest {
   }
 
   @Test
-  void onlyABackupBeginsAnEpoch() throws Exception {
+  void epochStartOutsideRestoreIsRejected() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"))) {
       Outcome outcome = live
           .apply(io.spike.store.proposal.ControlEncrypter.keyless(1, io.spike.store.entry.Blinded.NONE,

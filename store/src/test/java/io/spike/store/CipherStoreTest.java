@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whose cipher opens what, from the log to the keys, live and unsealed anew. */
+/** Per-tenant cipher keys, while running and after a seal and unseal. */
 class CipherStoreTest {
 
   private static final byte[] TEXT = "spike".getBytes(UTF_8);
@@ -30,13 +30,13 @@ class CipherStoreTest {
   Path directory;
 
   @Test
-  void whatATenantEncryptedOpensForThatTenantAloneAndAlsoAfterASeal() {
+  void ciphertextIsTenantBoundAndSurvivesSeal() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       int coke = f.createTenant("coke");
       byte[] encrypted = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
       assertThat(encrypted).hasSize(12 + TEXT.length + 16);
-      assertThat(f.store.keys().cipherKeys(pepsi).encrypt(TEXT)).as("a nonce of its own").isNotEqualTo(encrypted);
+      assertThat(f.store.keys().cipherKeys(pepsi).encrypt(TEXT)).as("each encryption has its own nonce").isNotEqualTo(encrypted);
       f.store.unsealing().seal();
       assertThatThrownBy(() -> f.store.keys().cipherKeys(pepsi)).isInstanceOf(SealedException.class);
       f.unseal(f.store);
@@ -46,9 +46,9 @@ class CipherStoreTest {
     }
   }
 
-  /** Whoever has the root key's ciphertexts, such as the probe of a bootstrap, learns nothing from the cipher. */
+  /** The cipher must not decrypt ciphertexts under the root key, such as the bootstrap probe. */
   @Test
-  void theRootKeyIsNoCipherKey() {
+  void rootKeyIsNotCipherKey() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] underRoot = Crypto.encrypt(f.store.keys().rootKey(), new byte[0], TEXT);
       assertThat(f.store.keys().cipherKeys(0).decrypt(underRoot, 0)).isEmpty();
@@ -56,7 +56,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void anImportedKeyDecryptsForItsTenantAndNeverEncrypts() {
+  void importedKeyOnlyDecryptsForItsTenant() {
     byte[] theirs = Crypto.random(32);
     byte[] older = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
@@ -75,7 +75,7 @@ class CipherStoreTest {
         assertThat(f.store.keys().cipherKeys(0).hasImported(theirs)).isFalse();
         assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
         byte[] ours = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
-        assertThatThrownBy(() -> Crypto.decrypt(key, new byte[0], ours, 0)).as("encrypted under a key of our own")
+        assertThatThrownBy(() -> Crypto.decrypt(key, new byte[0], ours, 0)).as("encrypted under the tenant's own key")
             .hasMessage("ciphertext cannot be decrypted with this key");
         f.store.unsealing().seal();
         f.unseal(f.store);
@@ -84,7 +84,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void afterARotationTheNewKeyEncryptsAndAllOlderOnesAndImportedOnesDecrypt() {
+  void rotationEncryptsWithNewKeyAndDecryptsWithAll() {
     byte[] theirs = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         var key = SecretBytes.copyOf(theirs)) {
@@ -102,7 +102,7 @@ class CipherStoreTest {
           assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
         }
         assertThat(cipherEpochOf(f, pepsi, f.store.keys().cipherKeys(pepsi).encrypt(TEXT))).isEqualTo(5);
-        assertThat(cipherEpochOf(f, 0, f.store.keys().cipherKeys(0).encrypt(TEXT))).as("another tenant's stays").isEqualTo(1);
+        assertThat(cipherEpochOf(f, 0, f.store.keys().cipherKeys(0).encrypt(TEXT))).as("another tenant's epoch is unchanged").isEqualTo(1);
         f.store.unsealing().seal();
         f.unseal(f.store);
       }
@@ -110,7 +110,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void rotationsOfTheRootKeyAndOfTheTenantsKeyTakeAllCipherKeysAlong() {
+  void cipherKeysSurviveRootAndTenantKeyRotation() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] first = f.store.keys().cipherKeys(0).encrypt(TEXT);
       f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 2)));
@@ -133,7 +133,7 @@ class CipherStoreTest {
     }
   }
 
-  /** The epoch of the only key that is in the log and opens this. */
+  /** The epoch of the only key in the log that decrypts this blob. */
   private static int cipherEpochOf(StoreFixture f, int tenant, byte[] blob) {
     List<Integer> epochs = new ArrayList<>();
     try (RootKey root = new RootKey(SecretBytes.copyOf(f.rootKey()), f.store.state().initialized().clusterId(), 1)) {
@@ -157,7 +157,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void aRotationIsOfTheCipherKeysNextEpochAloneAndDoneOnceForARequest() {
+  void rotationRequiresNextEpochAndIsIdempotent() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Mutation next = new TenantMutation.RotateCipherKey(0, "", 2);
       long first = f.accept(f.encrypt(0, "r", next)).sequence();
@@ -169,7 +169,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void theSystemTenantImportsToo() {
+  void systemTenantCanImportKeys() {
     byte[] theirs = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         var key = SecretBytes.copyOf(theirs)) {
@@ -182,7 +182,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void theSameImportTwiceUnderOneRequestIsOneEntry() {
+  void retriedImportCreatesOneEntry() {
     byte[] theirs = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", theirs))).sequence();

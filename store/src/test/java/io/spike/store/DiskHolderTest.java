@@ -19,14 +19,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the files of a node say to who has them and no key (docs/threat-model.md). */
+/** What a node's files reveal to someone who has them but no key (docs/threat-model.md). */
 class DiskHolderTest {
 
   @TempDir
   private Path directory = Path.of("");
 
   @Test
-  void namesAreTheSameWithinATenantAndUnlikeAcrossTenants() {
+  void blindedNamesAreStablePerTenant() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       int coke = f.createTenant("coke");
@@ -43,9 +43,9 @@ class DiskHolderTest {
     }
   }
 
-  /** The same value twice gives unlike ciphertexts, commitments and salts, so a guess cannot be held against any. */
+  /** The same value yields different ciphertexts, commitments and salts, so a guess cannot be checked against them. */
   @Test
-  void allThatADiskHoldsDoesNotTellAGuessedValueFromAnother() {
+  void storedDataCannotConfirmGuessedValue() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Header one = written(f, 0, "db/creds");
       Header two = written(f, 0, "db/creds");
@@ -62,19 +62,19 @@ class DiskHolderTest {
       for (int i = 5; i < a.length; i++) {
         alike += a[i] == b[i] ? 1 : 0;
       }
-      assertThat(alike).as("bytes that one value encrypted twice shares").isLessThan(a.length / 8);
+      assertThat(alike).as("bytes shared by two encryptions of one value").isLessThan(a.length / 8);
     }
   }
 
   @Test
-  void nothingThatADiskHoldsIsTheRootKeyOrAHashOfIt() {
+  void diskHoldsNeitherRootKeyNorItsHash() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Cluster cluster = f.store.state().cluster();
       if (cluster == null) {
         throw new AssertionError("the fixture is not initialized");
       }
       f.store.unsealing().seal();
-      // Everything that a disk offers as a candidate: commitments, the check value, public keys, the cluster's name, roots.
+      // Every candidate on the disk: commitments, the check value, public keys, the cluster ID and the state root.
       List<byte[]> candidates = new ArrayList<>(cluster.shardCommitments());
       candidates.addAll(List.of(cluster.keyCheck(), cluster.logPublicKey(), cluster.sealPublicKey(),
           f.store.state().root(), Arrays.copyOf(cluster.clusterId(), 32)));
@@ -85,7 +85,7 @@ class DiskHolderTest {
       try (SecretBytes key = SecretBytes.copyOf(f.rootKey())) {
         assertThat(RootKey.matches(key, cluster.clusterId(), cluster.rootEpoch(), cluster.keyCheck())).isTrue();
         assertThat(cluster.keyCheck()).isNotEqualTo(Crypto.sha256(f.rootKey()));
-        // The root key itself was never committed to as a shard is: the hash would give it away beside one shard.
+        // The root key has no shard-style commitment: its hash and one shard together would reveal it.
         assertThat(ShareCommitments.ofStored(cluster.clusterId(), cluster.rootEpoch(), cluster.threshold(),
             cluster.shardCommitments()).indexOf(key)).isEmpty();
       }

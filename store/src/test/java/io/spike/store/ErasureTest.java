@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is destroyed leaves the files, and each node says so in the log. */
+/** Destroyed values are removed from the files, and each node records that in the log. */
 class ErasureTest {
 
   @TempDir
   Path directory;
 
   @Test
-  void theCiphertextOfADestroyedValueIsInNoFileOfTheStoreAfterItsErasure() throws IOException {
+  void destroyedCiphertextIsErasedFromAllFiles() throws IOException {
     Path live = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(live)) {
       f.put(0, "db", "{\"v\":\"1\"}");
@@ -48,7 +48,7 @@ class ErasureTest {
   }
 
   @Test
-  void theValueOfAVersionThatTheSecretHasDroppedIsDestroyedFromTheFilesToo() throws IOException {
+  void destroyErasesDroppedVersionFromFiles() throws IOException {
     Path live = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(live)) {
       f.put(0, "db", "{\"v\":\"1\"}");
@@ -70,7 +70,7 @@ class ErasureTest {
   }
 
   @Test
-  void aVersionIsDestroyedThoughItsSecretDropsItWhileTheDestroyIsUnderWay() {
+  void destroyAppliesToVersionDroppedConcurrently() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       long written = f.store.state().sequence();
@@ -88,7 +88,7 @@ class ErasureTest {
   }
 
   @Test
-  void aNodeRecordsItsErasureSealedOrNotAndOnlyForwards() throws IOException {
+  void erasureRecordIsMonotonicAndAllowedWhileSealed() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));

@@ -38,7 +38,7 @@ class EventStoreTest {
   Path directory;
 
   @Test
-  void aWrittenSecretIsReadBackInEveryVersion() {
+  void everyWrittenVersionIsReadable() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       assertThat(f.put(0, "db/creds", "{\"user\":\"one\"}")).isEqualTo(1);
       assertThat(f.put(0, "db/creds", "{\"user\":\"two\"}")).isEqualTo(2);
@@ -49,7 +49,7 @@ class EventStoreTest {
   }
 
   @Test
-  void tenantsHoldTheSamePathApart() {
+  void samePathIsIsolatedPerTenant() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       int cola = f.createTenant("cola");
@@ -63,7 +63,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aTenantNameOrNumberIsGivenOnce() {
+  void tenantNameAndNumberAreUnique() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] first = f.encrypt(0, new TenantMutation.CreateTenant("pepsi"));
       byte[] sameName = f.encrypt(0, new TenantMutation.CreateTenant("pepsi"));
@@ -76,7 +76,7 @@ class EventStoreTest {
   }
 
   @Test
-  void nothingButControlEntriesIsTakenUntilTheKeepersHoldTheirShards() {
+  void writesAreRejectedUntilShardsAreDistributed() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       f.accept(f.initializeProposal());
       f.unseal(f.store);
@@ -88,7 +88,7 @@ class EventStoreTest {
   }
 
   @Test
-  void theFirstInitializeWins() {
+  void secondInitializeIsRejected() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       f.accept(f.initializeProposal());
       assertThat(refusal(f.apply(f.initializeProposal()).getFirst())).isEqualTo(new Refusal.AlreadyInitialized());
@@ -96,7 +96,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aRootKeyIsWipedAlsoWhereThereIsNothingToUnseal() {
+  void failedUnsealWipesRootKey() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       SecretBytes key = SecretBytes.copyOf(Crypto.random(32));
       assertThatThrownBy(() -> f.store.unsealing().unseal(key)).isInstanceOf(IllegalStateException.class);
@@ -105,7 +105,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aWrongRootKeyDoesNotUnseal() {
+  void wrongRootKeyDoesNotUnseal() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.store.unsealing().seal();
       assertThat(f.store.unsealing().unseal(SecretBytes.copyOf(Crypto.random(32)))).isFalse();
@@ -116,7 +116,7 @@ class EventStoreTest {
   }
 
   @Test
-  void outcomesAreToldBeforeReadersSeeThemUnlessTheyChangeRights() throws IOException {
+  void outcomeIsReportedEarlyUnlessPermissionsChange() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long before = f.store.state().sequence();
       List<Long> told = new ArrayList<>();
@@ -135,7 +135,7 @@ class EventStoreTest {
   }
 
   @Test
-  void namesThatGoWhileTheyAreReadAreNotTakenForNone() {
+  void sealDuringPathScanThrows() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       assertThatThrownBy(() -> f.store.secrets().anyPath("", _ -> {
@@ -146,7 +146,7 @@ class EventStoreTest {
   }
 
   @Test
-  void anOperatorsSealWipesTheKeysAndHoldsOverARestartUntilUnsealIsInTheLog() throws IOException {
+  void operatorSealPersistsUntilUnsealEntry() throws IOException {
     Path at = directory.resolve("a");
     byte[] root;
     try (StoreFixture f = StoreFixture.initialized(at)) {
@@ -174,7 +174,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aSealThatIsAppliedWhileAStoreIsBeingUnsealedWins() throws Exception {
+  void sealWinsOverConcurrentUnseal() throws Exception {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] seal = f.store.control().seal(StoreFixture.ALICE);
       f.store.unsealing().seal();
@@ -185,9 +185,9 @@ class EventStoreTest {
     }
   }
 
-  /** Ratis needs one for every entry that a follower is sent. */
+  /** Ratis needs a common-pool thread for every entry that it sends to a follower. */
   @Test
-  void unsealingTakesNoThreadOfTheCommonPool() {
+  void unsealDoesNotUseCommonPool() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       long before = ForkJoinPool.commonPool().getStealCount();
@@ -200,7 +200,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aSealedStoreSaysSoAndNeverThatNothingIsThere() {
+  void sealedStoreThrowsInsteadOfReturningEmpty() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
       f.store.unsealing().seal();
@@ -210,7 +210,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aStaleExpectedVersionIsRefused() {
+  void staleExpectedVersionIsRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
       Mutation stale = Mutation.of("a", new SecretCommand.WriteSecret(OptionalLong.of(0), 10),
@@ -220,7 +220,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aProposalIsAllOrNothing() {
+  void proposalIsAtomic() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       LogPosition before = f.store.state().position();
       byte[] mixed = f.encrypt(0, "mixed", StoreFixture.write("a", "{}"),
@@ -235,7 +235,7 @@ class EventStoreTest {
   }
 
   @Test
-  void theStoreComesBackAfterReopeningAndSkipsNothing() throws IOException {
+  void stateSurvivesReopen() throws IOException {
     Path live = directory.resolve("a");
     byte[] root;
     byte[] stateRoot;
@@ -253,7 +253,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aCheckpointTakenOverHoldsTheWholeState() throws IOException {
+  void installedCheckpointHasFullState() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         EventStore other = EventStore.open(directory.resolve("b"))) {
       f.put(0, "db", "{\"k\":\"v\"}");
@@ -267,7 +267,7 @@ class EventStoreTest {
   }
 
   @Test
-  void instantsAreThoseOfTheLogThatWasTakenOver() throws IOException {
+  void timeLookupUsesInstalledLog() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         StoreFixture other = StoreFixture.initialized(directory.resolve("b"))) {
       other.clock += 1000;
@@ -290,7 +290,7 @@ class EventStoreTest {
   }
 
   @Test
-  void destroyingRemovesTheValueAndNothingElse() throws IOException {
+  void destroyRemovesOnlyValue() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{\"v\":\"1\"}");
       f.put(0, "db", "{\"v\":\"2\"}");
@@ -306,10 +306,10 @@ class EventStoreTest {
   }
 
   @Test
-  void anEntryThatDoesNotOpenStopsNobody() {
+  void undecryptableEntryDoesNotBlockUnseal() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] forged = f.encrypt(0, StoreFixture.write("forged", "{}"));
-      // The payload of the descriptor ends the first third; any bit of its ciphertext will do.
+      // This offset lies in the descriptor's ciphertext; any bit of it will do.
       forged[forged.length / 4] ^= 1;
       f.apply(forged);
       f.put(0, "good", "{}");
@@ -320,7 +320,7 @@ class EventStoreTest {
   }
 
   @Test
-  void aStoreThatIsUnsealedKnowsThePathsThatItLearnedOneByOne() {
+  void rebuiltPathIndexMatchesIncrementalOne() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int tenant = f.createTenant("acme");
       for (int i = 0; i < 60; i++) {
@@ -334,7 +334,7 @@ class EventStoreTest {
   }
 
   @Test
-  void noNameAndNoValueReachesTheDisk() throws IOException {
+  void noPlaintextReachesDisk() throws IOException {
     Path live = directory.resolve("a");
     byte[] root;
     try (StoreFixture f = StoreFixture.initialized(live)) {
@@ -344,7 +344,7 @@ class EventStoreTest {
     for (String canary : List.of("canarytenant", "canary/path", "canarykey", "canaryvalue", "pilot/role")) {
       assertThat(filesContaining(live, canary.getBytes(StandardCharsets.UTF_8))).as(canary).isEmpty();
     }
-    // A hash of the root key would be the first coefficient of SPIKE's own polynomial: one shard then gives the key away.
+    // A hash of the root key would be the first coefficient of SPIKE's polynomial, so one shard would reveal the key.
     assertThat(filesContaining(live, root)).isEmpty();
     assertThat(filesContaining(live, Arrays.copyOf(Crypto.sha256(root), 8))).isEmpty();
   }

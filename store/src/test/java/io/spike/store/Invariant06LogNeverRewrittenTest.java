@@ -24,11 +24,11 @@ class Invariant06LogNeverRewrittenTest {
   @TempDir
   Path directory;
 
-  /** The tree as it was at one size. */
+  /** The tree head at one size. */
   private record Head(long size, byte[] root) {}
 
   @Test
-  void everyEntryAndEveryHeadThatWasOnceTrueStaysSoWhateverIsRemoved() throws Exception {
+  void entriesAndTreeHeadsStayProvableAfterErasure() throws Exception {
     Random random = new Random(6);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<byte[]> entries = new ArrayList<>();

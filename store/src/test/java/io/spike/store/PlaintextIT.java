@@ -22,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who writes and reads a value wipes the array that is its own; the store leaves no other on the heap, garbage included. */
+/** Callers wipe their own arrays. The store must leave no other copy on the heap, even as garbage. */
 @Tag("faults")
 class PlaintextIT {
 
   private static final int MARK = 16;
-  /** What is looked for lies in the memory that is searched only so. */
+  /** The test keeps the marker masked, so that its own copy does not match the search. */
   private static final byte MASK = 0x55;
 
   @TempDir
@@ -35,7 +35,7 @@ class PlaintextIT {
 
   @ParameterizedTest
   @ValueSource(ints = {MARK, 5000})
-  void aValueThatWasWrittenAndReadIsNowhereOnTheHeap(int length) throws IOException {
+  void valueLeavesNoPlaintextOnHeap(int length) throws IOException {
     byte[] masked = new byte[MARK];
     RandomGenerator.getDefault().nextBytes(masked);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("store"))) {
@@ -52,14 +52,14 @@ class PlaintextIT {
   }
 
   @Test
-  void whatIsOnTheHeapIsFound() throws IOException {
+  void heapSearchFindsRetainedValues() throws IOException {
     byte[] masked = new byte[MARK];
     RandomGenerator.getDefault().nextBytes(masked);
     List<byte[]> left = List.of(value(masked, MARK), value(masked, 5000));
     assertThat(found(masked)).isEqualTo(left.size());
   }
 
-  /** Ends with the mark, so that it is in the last block of whatever works by blocks. */
+  /** Puts the marker at the end, so that it lands in the last block of any block-wise operation. */
   private static byte[] value(byte[] masked, int length) {
     byte[] value = new byte[length];
     for (int i = 0; i < MARK; i++) {
@@ -75,7 +75,7 @@ class PlaintextIT {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(dump), 1 << 20)) {
       int matched = 0;
       for (int next = in.read(); next >= 0; next = in.read()) {
-        // Random bytes hardly ever begin within themselves.
+        // A random marker is very unlikely to overlap itself.
         boolean fits = (byte) (next ^ MASK) == masked[matched];
         matched = fits ? matched + 1 : (byte) (next ^ MASK) == masked[0] ? 1 : 0;
         if (matched == MARK) {

@@ -19,7 +19,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Policies from the log to decisions, live, unsealed anew, and as of earlier. */
+/** Policy decisions from the log: current, after an unseal, and as of earlier positions. */
 class PolicyStoreTest {
 
   private static final List<String> NAMES = List.of("p0", "p1", "p2", "p3", "p4");
@@ -40,7 +40,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void aPolicyAllowsFromItsEntryOnAndNoLongerThanItIsInForce() {
+  void policyAppliesUntilReplacedOrDeleted() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).isEmpty();
       f.accept(f.encrypt(0, write("p", "^db$")));
@@ -56,7 +56,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void timesAreThoseOfTheFirstAndTheNewestWriteSinceItWasDeletedLast() {
+  void timestampsResetWhenPolicyIsRecreated() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.accept(f.encrypt(0, write("p", "^a$"))).logTime();
       long second = f.accept(f.encrypt(0, write("p", "^b$"))).logTime();
@@ -70,9 +70,9 @@ class PolicyStoreTest {
     }
   }
 
-  /** Of several tenants, sealed and unsealed in between: what is in force, and what was, is what was seen live. */
+  /** Covers several tenants, with seals in between. */
   @Test
-  void whatIsInForceOutlivesASealAndWhatWasInForceIsToldAsOfThen() {
+  void asOfPoliciesMatchLiveHistoryAcrossSeals() {
     Random random = new Random(21);
     record Seen(long sequence, List<List<String>> policies) {}
     List<Seen> history = new ArrayList<>();
@@ -104,9 +104,8 @@ class PolicyStoreTest {
     }
   }
 
-  /** Read in pages, the history has each change that as-of sees, and each version says what as-of said. */
   @Test
-  void theHistoryOfAPolicyAndWhatWasInForceAgree() {
+  void pagedHistoryAgreesWithAsOfReads() {
     Random random = new Random(5);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Integer> tenants = List.of(0, f.createTenant("pepsi"));
@@ -150,7 +149,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void aHistoryIsReadFromEntriesOfItsPolicyAlone() {
+  void historyRejectsCursorOfAnotherStream() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       long first = f.accept(f.encrypt(0, write("p", "^a$"))).sequence();
@@ -170,7 +169,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void aVersionIsThereFromItsEntryOnWhateverBecomesOfIt() {
+  void oldVersionsStayReadableAfterDelete() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, write("p", "^a$")));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
@@ -186,7 +185,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void aTenantsPolicyIsItsOwn() {
+  void tenantPolicyAppliesOnlyToItsTenant() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       f.createTenant("coke");
@@ -203,11 +202,11 @@ class PolicyStoreTest {
   }
 
   @Test
-  void aPolicyThatDoesNotCompileReplacesNothingAndIsNotInForce() {
+  void uncompilablePolicyGrantsNothing() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, write("p", "^db$")));
       f.accept(f.encrypt(0, write("p", "^db(")));
-      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).as("rights of before are not kept").isEmpty();
+      assertThat(f.store.policies().allowing(ALICE, "db", Permission.READ)).as("the previous permissions are not kept").isEmpty();
       f.store.unsealing().seal();
       f.unseal(f.store);
       assertThat(f.store.policies().of(0).all()).isEmpty();

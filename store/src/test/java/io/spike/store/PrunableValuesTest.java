@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Values that no reader was given for the history time are found by a walk over the log, and go. */
+/** A scan of the log finds and prunes values that have been unreadable for the history retention period. */
 class PrunableValuesTest {
 
   private static final long DAY = 24L * 60 * 60 * 1_000_000_000;
@@ -26,7 +26,7 @@ class PrunableValuesTest {
   Path directory;
 
   @Test
-  void whatWasHiddenOrDroppedForTheHistoryTimeGoesAndNothingElse() throws IOException {
+  void prunesOnlyValuesHiddenOrDroppedPastRetention() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       long dropped = put(f, pepsi, "db");
@@ -60,7 +60,7 @@ class PrunableValuesTest {
   }
 
   @Test
-  void aPrunedValueIsErasedWhenItIsAskedForAsOfThen() {
+  void asOfReadOfPrunedVersionHasNoValue() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long then = put(f, 0, "db");
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L)))));
@@ -68,13 +68,13 @@ class PrunableValuesTest {
       put(f, 0, "other");
       assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isPresent();
       f.prune();
-      assertThat(f.store.history().asOf(then).version(0, "db", 0)).as("what was readable then").isPresent();
+      assertThat(f.store.history().asOf(then).version(0, "db", 0)).as("the version was readable at that position").isPresent();
       assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isEmpty();
     }
   }
 
   @Test
-  void stepsAreBoundedAndTogetherGoOverTheWholeLogOnce() {
+  void boundedStepsCoverLogExactlyOnce() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Long> dropped = new ArrayList<>();
       for (int i = 0; i < 1200; i++) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rotation of the root key, step by step: who opens the store at each, and what the log refuses. */
+/** Root key rotation step by step: which keys unseal the store at each step, and what the log rejects. */
 class RootRotationTest {
 
   private static final byte[] TEXT = "spike".getBytes(UTF_8);
@@ -64,7 +64,7 @@ class RootRotationTest {
   }
 
   @Test
-  void atEveryStepEitherRootKeyOpensWhatItShallAndNothingElseDoes() throws IOException {
+  void onlyValidRootKeysUnsealAtEachStep() throws IOException {
     opensBy(f.rootKey(), true);
     opensBy(NEXT, false);
     f.accept(start(false));
@@ -79,7 +79,7 @@ class RootRotationTest {
       opensBy(f.rootKey(), true);
       opensBy(NEXT, true);
     }
-    assertThat(batches).as("the cluster's keys, those of a tenant, an imported one").isEqualTo(3);
+    assertThat(batches).as("the cluster's keys, a tenant's keys, and an imported key").isEqualTo(3);
     f.accept(f.store.control().recoveryShardsGiven(StoreFixture.ALICE));
     f.accept(f.store.rootRotation().proposeClose(StoreFixture.ALICE, false, "close"));
     opensBy(f.rootKey(), false);
@@ -88,7 +88,7 @@ class RootRotationTest {
   }
 
   @Test
-  void twoRotationsLeaveNothingUnderAnyOldRootKey() throws Exception {
+  void twoRotationsLeaveNothingUnderOldKeys() throws Exception {
     byte[] waiting = f.store.accesses().encryptToSealTimeKey(new byte[]{7});
     rotate(NEXT);
     byte[] third = Crypto.random(32);
@@ -106,13 +106,13 @@ class RootRotationTest {
         WrappedKey.Type.CIPHER, WrappedKey.Type.NAME, WrappedKey.Type.LOG, WrappedKey.Type.SEAL_TIME,
         WrappedKey.Type.TENANT, WrappedKey.Type.CIPHER, WrappedKey.Type.NAME, WrappedKey.Type.IMPORTED_CIPHER,
         WrappedKey.Type.SHARE_SET);
-    assertThat(f.store.accesses().decryptBySealTimeKey(waiting)).as("encrypted for later before").containsExactly(7);
+    assertThat(f.store.accesses().decryptBySealTimeKey(waiting)).as("encrypted to the seal-time key before the rotations").containsExactly(7);
     assertThat(f.store.rootRotation().epochs()).extracting(RootEpoch::number).containsExactly(3, 2, 1);
-    assertThat(cluster().removed()).as("old keys are to be erased from the files").isEqualTo(cluster().last());
+    assertThat(cluster().removed()).as("old keys are marked for erasure").isEqualTo(cluster().last());
   }
 
   @Test
-  void bothReplaysOfARotationGiveTheLiveState() throws IOException {
+  void rotationReplaysToLiveState() throws IOException {
     rotate(NEXT);
     f.accept(start(true, Crypto.random(32)));
     f.accept(distributed(f));
@@ -128,7 +128,7 @@ class RootRotationTest {
   }
 
   @Test
-  void stepsOutOfOrderAreRefused() {
+  void outOfOrderStepsAreRejected() {
     f.refuse(f.store.rootRotation().proposeClose(StoreFixture.ALICE, true, "close"), new Refusal.NothingNew());
     byte[] underOld = f.encrypt(0, new TenantMutation.CreateTenant("coke"));
     byte[] second = start(false, Crypto.random(32));
@@ -152,19 +152,19 @@ class RootRotationTest {
   }
 
   @Test
-  void aRequestThatStartedOrEndedTheNewestRotationIsKnownAgain() {
+  void retriesOfLatestRotationAreRecognized() {
     assertThat(earlier("start", false)).isEqualTo(Earlier.NONE);
     rotate(NEXT);
     assertThat(earlier("start", false)).isEqualTo(Earlier.THE_SAME);
-    assertThat(earlier("start", true)).as("asked for something else").isEqualTo(Earlier.ANOTHER);
+    assertThat(earlier("start", true)).as("different parameters").isEqualTo(Earlier.ANOTHER);
     assertThat(earlier("close", false)).isEqualTo(Earlier.THE_SAME);
     assertThat(earlier("another", false)).isEqualTo(Earlier.NONE);
     assertThat(f.store.rootRotation()
         .earlier(new Caller("spiffe://spike.ist/spike/pilot/role/superuser/2", "superuser", ""), "start", false))
-        .as("ids are each caller's own")
+        .as("request IDs are scoped to the caller")
         .isEqualTo(Earlier.NONE);
     f.accept(start(true, Crypto.random(32)));
-    assertThat(earlier("close", false)).as("of the one before").isEqualTo(Earlier.NONE);
+    assertThat(earlier("close", false)).as("a request of the previous rotation").isEqualTo(Earlier.NONE);
     assertThat(earlier("start", true)).isEqualTo(Earlier.THE_SAME);
   }
 
@@ -173,7 +173,7 @@ class RootRotationTest {
   }
 
   @Test
-  void aRotationIsClosedWithoutRecoveryShardsWhereItsStartSaidSo() {
+  void closeSkipsRecoveryShardsIfStartDroppedThem() {
     f.accept(start(true));
     f.accept(distributed(f));
     f.accept(rewrap(9).orElseThrow());
@@ -181,9 +181,9 @@ class RootRotationTest {
     assertThat(cluster().rotation()).isNull();
   }
 
-  /** A proposer that lost a key, or left it where it was, must not have the row removed. */
+  /** If a proposer omitted a key or did not rewrap it, the old row must not be removed. */
   @Test
-  void aRewrapThatDoesNotHoldAllKeysOfItsRowsUnderTheNewRootKeyIsRefused() throws Exception {
+  void incompleteRewrapIsRejected() throws Exception {
     f.accept(start(false));
     f.accept(distributed(f));
     List<WrappedKey> row = new ArrayList<>();
@@ -218,7 +218,7 @@ class RootRotationTest {
   }
 
   @Test
-  void aSealedClusterStartsNoRotationAndOneUnderWayOutlastsTheSeal() {
+  void sealBlocksStartButNotRunningRotation() {
     byte[] before = start(false);
     f.accept(f.store.control().seal(StoreFixture.ALICE));
     f.refuse(before, new Refusal.ClusterSealed());
@@ -243,7 +243,7 @@ class RootRotationTest {
     rotate(f, next, 2);
   }
 
-  /** Rotates the root key of another test's store, so many rows at a time. */
+  /** Rotates the root key of another test's store, rewrapping {@code rows} rows per step. */
   static void rotateRoot(StoreFixture f, int rows) {
     rotate(f, NEXT, rows);
   }
@@ -305,7 +305,7 @@ class RootRotationTest {
     }
   }
 
-  /** Another node, sealed so far, that has applied all there is; the live one must serve whatever becomes of it. */
+  /** Checks whether the key unseals an up-to-date, sealed replica. The live store must keep serving either way. */
   private void opensBy(byte[] key, boolean opens) throws IOException {
     catchUp();
     replica.unsealing().seal();
@@ -321,7 +321,7 @@ class RootRotationTest {
         store.rootRotation().coefficients(epoch.number()).close();
       }
     }
-    // Whatever the step, writes and new tenants go on, on the node that saw it and on the one that came later.
+    // Writes continue at every step, on the live store and on the replica that was unsealed later.
     f.put(pepsi, "b", "{\"v\":1}");
     catchUp();
     OptionalInt seen = opens ? OptionalInt.of(replica.tenants().number("pepsi").orElseThrow()) : OptionalInt.empty();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What lies in a part of a tenant is counted exactly, whenever that began, and its limits hold where a write lands. */
+/** Usage per scope is exact regardless of when counting began, and scope limits are enforced at apply time. */
 class ScopeLimitsTest {
 
   private static final List<String> PATHS = List.of("team-a/x", "team-a/y", "team-a/sub/x", "team-a/sub/y", "team-ab/x",
@@ -89,7 +89,7 @@ class ScopeLimitsTest {
         .orElseThrow().use();
   }
 
-  /** What the heads say: the slow way, which needs no count. */
+  /** Recomputes the usage from the secrets' heads, without the stored counters. */
   private Use counted(String folder) {
     Use all = Use.NONE;
     for (String path : store.store.secrets().paths("tenants/acme/" + folder + "/", store.store.state())) {
@@ -113,7 +113,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void useIsExactHoweverMuchIsWrittenBetweenTheFirstLimitAndTheCount() throws Exception {
+  void usageIsExactDespiteWritesBeforeInitialCount() throws Exception {
     Random random = new Random(7);
     for (int i = 0; i < 60; i++) {
       anything(random);
@@ -131,13 +131,13 @@ class ScopeLimitsTest {
       anything(random);
     }
     assertThat(use("team-a/sub").secrets()).isPositive();
-    // Nodes without keys come to the same: the counts follow from the entries alone.
+    // Sealed nodes reach the same state, because the counts derive from the entries alone.
     assertThat(EventLogReplay.replay(store.store.log(), store.store.state().sequence(), directory.resolve("replay"))
         .root()).isEqualTo(store.store.state().root());
   }
 
   @Test
-  void theLimitsOfTheTenantOfAPartAndOfAPartOfThatAllHold() {
+  void tenantScopeAndNestedLimitsAllApply() {
     limit("team-a", TenantSetting.MAX_SECRETS, 2);
     limit("team-a/sub", TenantSetting.MAX_SECRETS, 1);
     store.put(acme, "team-a/sub/x", "{}");
@@ -150,7 +150,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void aPartEndsWhereItsFolderDoes() {
+  void scopeMatchesOnlyPathsInItsFolder() {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.put(acme, "team-ab/x", "{}");
     store.put(acme, "team-a", "{}");
@@ -161,7 +161,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void twoWritesThatAreUnderWayTogetherDoNotPassTheSameGap() {
+  void concurrentWritesCannotBothTakeLastSlot() {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     byte[] one = store.encrypt(acme, write("team-a/x", "{}"));
     byte[] other = store.encrypt(acme, write("team-a/y", "{}"));
@@ -171,7 +171,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void whatWasJudgedBeforeThePartWasKnownIsJudgedAgain() {
+  void proposalOlderThanScopeNeedsReauthorization() {
     byte[] underWay = store.encrypt(acme, write("team-a/x", "{}"));
     byte[] otherPart = limiting("team-b", TenantSetting.MAX_SECRETS, 1);
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
@@ -180,7 +180,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void aLimitBelowWhatIsThereRefusesOnlyWhatGrows() {
+  void limitBelowUsageRejectsOnlyGrowth() {
     store.put(acme, "team-a/x", "{}");
     store.put(acme, "team-a/x", "{}");
     store.put(acme, "team-a/y", "{}");
@@ -203,7 +203,7 @@ class ScopeLimitsTest {
         new Refusal.LimitReached(1, 20, 1500, 1664));
   }
 
-  /** An entry that has something begun when it is asked what it is about. */
+  /** An entry that runs a hook when its payload is read. */
   private record Telling(StoredEntry told, Runnable meanwhile) implements StoredEntry {
 
     @Override
@@ -218,9 +218,11 @@ class ScopeLimitsTest {
     }
   }
 
-  /** Names and parts are learned one after the other; who counts in between must not miss what is not learned yet. */
+  /**
+   * Paths and scopes are indexed one after the other. A count in between must not miss a path that is not yet indexed.
+   */
   @Test
-  void aSecretThatCameWithTheFirstLimitIsCountedThoughItsNameIsJustBeingLearned() throws Exception {
+  void countIncludesSecretStillBeingIndexed() throws Exception {
     LogStore log = store.store.log();
     Unsealing learning = new Unsealing(log);
     learning.unseal(SecretBytes.copyOf(store.rootKey()));
@@ -248,7 +250,7 @@ class ScopeLimitsTest {
     }
   }
 
-  /** As a faulty proposer sends it: about one secret, and named like another. */
+  /** A command from a faulty proposer: its stream and its descriptor name different secrets. */
   private record Misnamed(Command of, Blinded stream) implements Command {
 
     @Override
@@ -273,7 +275,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void aSecretWhoseNameLeadsNowhereKeepsNothingElseFromBeingCounted() {
+  void misnamedSecretDoesNotBlockCounting() {
     store.put(acme, "team-a/x", "{}");
     store.accept(store.encrypt(acme, Mutation.of("team-a/never-written",
         new Misnamed(new SecretCommand.WriteSecret(OptionalLong.empty(), 3), new Blinded(1, 2)),
@@ -283,7 +285,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void aNodeThatIsUnsealedLaterOrWhoseTenantWasSealedKnowsThePartsAgain() {
+  void scopesAreRestoredAfterUnseal() {
     store.put(acme, "team-a/x", "{}");
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.store.unsealing().seal();
@@ -299,7 +301,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void anotherNodeThatAppliedTheSameLogRefusesTheSame() throws Exception {
+  void replicaEnforcesSameLimits() throws Exception {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.put(acme, "team-a/x", "{}");
     try (EventStore next = EventStore.open(directory.resolve("next"))) {
@@ -317,7 +319,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void whatNoNodeWouldWishForIsRefused() {
+  void malformedScopeCommandsAreRejected() {
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
     store.refuse(limiting("team-a", TenantSetting.MAX_POLICIES, 1), new Refusal.Malformed());
     store.refuse(store.encrypt(acme, Mutation.of("team-a", new ScopeEvent.ScopeLimited(2, limits))),
@@ -333,7 +335,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void anErasedTenantHasNoPartsAndTheStoreOpensWithoutTheirNames() {
+  void erasedTenantHasNoScopesAndStoreUnseals() {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.accept(store.encrypt(0, Mutation.of("acme", new TenantEvent.TenantErased(acme))));
     for (Optional<byte[]> step = erasure(); step.isPresent(); step = erasure()) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A tenant whose holders have a key: the root key alone opens nothing of it, and all else as before. */
+/** A tenant with its own key holders: the root key alone cannot decrypt its data, and other tenants are unaffected. */
 class TenantHoldersTest {
 
   private static final int SYSTEM = 0;
@@ -100,9 +100,9 @@ class TenantHoldersTest {
   }
 
   @Test
-  void theRootKeyAloneOpensTheOthersAndTheHoldersKeyBringsTheTenantBack() {
+  void heldTenantNeedsHoldersKeyAfterRestart() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
-    assertThat(f.value(held, "db", 0)).as("its users notice nothing").isEqualTo("{\"v\":1}");
+    assertThat(f.value(held, "db", 0)).as("reads continue").isEqualTo("{\"v\":1}");
     restart();
 
     assertThatThrownBy(() -> f.store.secrets().find(held, "db")).isInstanceOf(SealedException.class);
@@ -120,7 +120,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void nobodyIsToldThatTheTenantHasNothingWhileItsHoldersKeyIsNotHere() {
+  void readsWithoutHoldersKeyThrowSealed() {
     String caller = "spiffe://spike.ist/app";
     String path = "tenants/held/db";
     f.accept(f.encrypt(held, Mutation.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
@@ -151,7 +151,7 @@ class TenantHoldersTest {
     assertThat(f.store.policies().allowsWithin(caller, "", Permission.READ)).as("by another tenant's policy").isTrue();
 
     f.accept(f.encrypt(SYSTEM, sealed(1)));
-    assertThat(f.store.policies().allowing(caller, path, Permission.READ)).as("the log says why").isEmpty();
+    assertThat(f.store.policies().allowing(caller, path, Permission.READ)).as("the log records that the tenant is sealed").isEmpty();
     assertThat(f.store.history().asOf(written).policies(held)).isEmpty();
     assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).isEmpty();
     assertThat(f.store.unsealing().skippedEntries()).isZero();
@@ -162,9 +162,9 @@ class TenantHoldersTest {
     assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).containsExactly(path);
   }
 
-  /** What is encrypted before the parts are known says nothing of them, and no limit of theirs would hold. */
+  /** A write encrypted before the scopes are loaded would name none of them, and so bypass their limits. */
   @Test
-  void nothingIsWrittenWhileTheKeysOfTheTenantAreHereAndItsPartsAreNotYet() {
+  void writesWaitUntilScopesAreLoaded() {
     while (f.store.state().initialized().featureLevel() < FeatureLevel.NEWEST) {
       f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     }
@@ -193,7 +193,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void noKeyOfTheTenantOpensByTheRootKeyWhateverIsRotated() throws Exception {
+  void rotationsKeepAllKeysUnderHoldersKey() throws Exception {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     byte[] plain = f.encrypt(SYSTEM, new TenantMutation.CreateTenant("later"));
     assertThatThrownBy(() -> f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2)))
@@ -223,7 +223,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void anotherKeyTakesThePlaceOfALostOneAndTheRootKeyThatOfBoth() {
+  void holdersKeyCanBeReplacedAndRemoved() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     take(key);
     byte[] next = Crypto.random(32);
@@ -237,12 +237,12 @@ class TenantHoldersTest {
     assertThat(take(next)).isFalse();
     restart();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
-    assertThat(f.store.state().initialized().removed()).as("what lay there is to be erased from files")
+    assertThat(f.store.state().initialized().removed()).as("the old rows are marked for erasure")
         .isEqualTo(tenant().last());
   }
 
   @Test
-  void aSealedTenantIsOpenedByTheEntryOnceTheKeyIsBack() {
+  void sealedTenantNeedsKeyAndUnsealEntry() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     take(key);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
@@ -250,7 +250,7 @@ class TenantHoldersTest {
         new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(), List.of(tenant().life().holders().since())),
         tenant().last()), List.of())), new Refusal.TenantSealed());
     f.accept(f.encrypt(SYSTEM, sealed(0)));
-    assertThatThrownBy(() -> f.store.secrets().find(held, "db")).as("by its holders alone").isInstanceOf(SealedException.class);
+    assertThatThrownBy(() -> f.store.secrets().find(held, "db")).as("the holders' key is required").isInstanceOf(SealedException.class);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
 
     assertThat(take(key)).isTrue();
@@ -264,7 +264,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void keysThatCameMeanwhileAreNotLeftBehind() {
+  void keyMoveRejectsConcurrentKeyChanges() {
     byte[] late = f.encrypt(SYSTEM, hold(key));
     byte[] plain = f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2));
     f.accept(f.encrypt(SYSTEM, new TenantMutation.ImportCipherKey(held, "held", Crypto.random(32))));
@@ -278,7 +278,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void theEventLogAloneLeadsToTheSameState() throws Exception {
+  void eventLogReplaysToSameState() throws Exception {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     take(key);
     f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(held, "held", 2)));

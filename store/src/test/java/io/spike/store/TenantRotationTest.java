@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rotation of a tenant's key, step by step: everything reads as before, nothing is left under the old key. */
+/** Tenant key rotation step by step: reads are unaffected, and nothing remains under the old key. */
 class TenantRotationTest {
 
   private static final int SYSTEM = 0;
@@ -69,7 +69,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void everythingReadsTheSameAtEveryStepAndInTheEndNothingIsUnderTheOldKey() throws IOException {
+  void reencryptionKeepsValuesAndLeavesNoOldCiphertext() throws IOException {
     Map<String, String> before = all();
     rotate(pepsi, "pepsi");
     assertThat(tenant(pepsi).keyEpoch()).isEqualTo(2);
@@ -90,7 +90,7 @@ class TenantRotationTest {
     assertThat(epochs(coke)).as("another tenant").containsOnly(1);
     assertThat(tenant(pepsi).isReencrypting()).isFalse();
     assertThat(f.store.state().initialized().removed())
-        .as("the old ciphertext is to be erased")
+        .as("the old ciphertext is marked for erasure")
         .isEqualTo(tenant(pepsi).last());
     f.store.unsealing().seal();
     f.unseal(f.store);
@@ -99,7 +99,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void aMomentBeforeTheRotationKnowsTheTenantAndOneBeforeItsCreationDoesNot() {
+  void asOfReadsFindTenantAfterRotation() {
     long before = f.store.state().sequence();
     rotateWholly(pepsi, "pepsi");
     assertThat(f.store.history().asOf(before).tenant("pepsi")).contains(pepsi);
@@ -109,7 +109,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void encryptingAnewChangesNobodysRightsSoReadsUnderWayGoOn() {
+  void reencryptionDoesNotChangePermissions() {
     LogState view = f.store.state();
     rotateWholly(pepsi, "pepsi");
     assertThat(f.store.policies().isUnchangedSince(view)).isTrue();
@@ -118,14 +118,14 @@ class TenantRotationTest {
   }
 
   @Test
-  void commitmentsAndSoProofsStayWhatTheyWere() {
+  void reencryptionKeepsCommitments() {
     Map<Long, List<String>> before = commitments();
     rotateWholly(pepsi, "pepsi");
     assertThat(commitments()).containsAllEntriesOf(before);
   }
 
   @Test
-  void theSystemTenantsKeyIsRotatedTooWithPoliciesDescriptorsAndControlEntries() throws IOException {
+  void systemTenantRotationCoversPoliciesAndControlEntries() throws IOException {
     f.accept(f.encrypt(SYSTEM, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
     byte[] old = f.store.control().recoveryShardsGiven(StoreFixture.ALICE);
     rotate(SYSTEM, "");
@@ -148,7 +148,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void aRotationOfTheRootKeyInTheMiddleLosesNoKey() {
+  void concurrentRootRotationLosesNoKey() {
     rotate(pepsi, "pepsi");
     f.accept(reencrypt(pepsi, 200).orElseThrow());
     RootRotationTest.rotateRoot(f, 1);
@@ -164,10 +164,10 @@ class TenantRotationTest {
   }
 
   @Test
-  void aKeyUnderWhichNothingLiesAnyMoreGoesAndTakesNothingElseWithIt() {
+  void retirementRemovesOnlyUnusedKeys() {
     Map<String, String> before = all();
     rotate(pepsi, "pepsi");
-    assertThat(f.store.tenantRotation().retirable()).as("while payloads are left under it").isEmpty();
+    assertThat(f.store.tenantRotation().retirable()).as("while payloads still use it").isEmpty();
     for (Optional<byte[]> next; (next = reencrypt(pepsi, 500)).isPresent();) {
       f.accept(next.get());
     }
@@ -177,7 +177,7 @@ class TenantRotationTest {
         coke + "/1");
     retireAll();
     assertThat(tenantKeys()).containsExactlyInAnyOrder("0/2", pepsi + "/3", coke + "/1");
-    assertThat(f.store.state().initialized().removed()).as("its rows are to be erased")
+    assertThat(f.store.state().initialized().removed()).as("its rows are marked for erasure")
         .isEqualTo(f.store.state().sequence());
     for (int i = 0; i < 2; i++) {
       assertThat(all()).containsAllEntriesOf(before);
@@ -194,7 +194,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void onlyAKeyThatIsNotCurrentIsRetiredAndOnlyWithItsRow() {
+  void retirementRequiresOldKeyAndItsRow() {
     refuseRetirement(1, row(pepsi, 1), new Refusal.Malformed());
     rotate(pepsi, "pepsi");
     refuseRetirement(1, row(pepsi, 1), new Refusal.NotReady());
@@ -205,14 +205,14 @@ class TenantRotationTest {
     refuseRetirement(1, row(pepsi, 2), new Refusal.NothingNew());
     refuseRetirement(1, 2, new Refusal.NothingNew());
     byte[] right = f.store.tenantRotation().proposeRetirement(pepsi, StoreFixture.ALICE).orElseThrow();
-    // Without the name key and the cipher key that came with it.
+    // The entry omits the name key and cipher key that share the row.
     refuseRetirement(1, row(pepsi, 1), new Refusal.Malformed());
     RootRotationTest.startRoot(f);
     f.refuse(right, new Refusal.NotReady());
     assertThat(f.store.tenantRotation().retirable()).isEmpty();
   }
 
-  /** By an entry that has no keys. */
+  /** Proposes a retirement that carries no keys, and expects this rejection. */
   private void refuseRetirement(int epoch, long entry, Refusal reason) {
     Cluster cluster = f.store.state().initialized();
     try (SecretBytes root = SecretBytes.copyOf(f.rootKey());
@@ -249,7 +249,7 @@ class TenantRotationTest {
     return rows;
   }
 
-  /** The tenant keys that are there, as tenant and epoch. */
+  /** The stored tenant keys, as {@code tenant/epoch}. */
   private List<String> tenantKeys() {
     return wrapped().values().stream().flatMap(List::stream).filter(key -> key.type() == WrappedKey.Type.TENANT)
         .map(key -> key.tenant() + "/" + key.keyEpoch()).toList();
@@ -262,7 +262,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void bothReplaysGiveTheLiveState() throws IOException {
+  void rotationReplaysToLiveState() throws IOException {
     rotateWholly(pepsi, "pepsi");
     retireAll();
     f.accept(f.encrypt(pepsi, Mutation.of("secret0", new SecretCommand.DestroyVersions(List.of()))));
@@ -280,7 +280,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void whatIsEncryptedUnderTheOldKeyOrPassesOverSomethingIsRefused() {
+  void staleEpochAndOutdatedStepsAreRejected() {
     byte[] old = f.encrypt(pepsi, StoreFixture.write("a", "{}"));
     byte[] twice = f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(pepsi, "pepsi", 2));
     rotate(pepsi, "pepsi");
@@ -319,7 +319,7 @@ class TenantRotationTest {
     return Optional.ofNullable(f.store.state().tenants().get(number)).orElseThrow();
   }
 
-  /** Every version that is there, by tenant, path and number. */
+  /** The current and first value of each secret, by tenant and path. */
   private Map<String, String> all() {
     Map<String, String> all = new TreeMap<>();
     for (int i = 0; i < 6; i++) {
@@ -332,7 +332,7 @@ class TenantRotationTest {
     return all;
   }
 
-  /** The epochs under which encrypted payloads of a tenant lie. */
+  /** The key epochs of a tenant's encrypted payloads. */
   private List<Integer> epochs(int number) {
     List<Integer> epochs = new ArrayList<>();
     for (long sequence = 1; sequence <= f.store.state().sequence(); sequence++) {

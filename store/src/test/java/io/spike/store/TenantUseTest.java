@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tenants use is counted exactly, whenever that began, and their limits and states hold where a write lands. */
+/** Tenant usage is exact regardless of when counting began, and limits and suspension are enforced at apply time. */
 class TenantUseTest {
 
   private static final int PATHS = 5;
@@ -72,7 +72,7 @@ class TenantUseTest {
     return store.store.log().use(tenant);
   }
 
-  /** What the heads say: the slow way, which needs no count. */
+  /** Recomputes the usage from the secrets' heads, without the stored counters. */
   private Use counted(int tenant) {
     Use all = new Use(0, 0, 0, store.store.policies().of(tenant).all().size());
     for (int path = 0; path < PATHS; path++) {
@@ -108,12 +108,12 @@ class TenantUseTest {
   }
 
   @Test
-  void useIsExactWhetherItIsCountedFromTheBeginningOrFromAnEntryInTheMiddle() throws Exception {
+  void usageIsExactWhenCountingStartsMidLog() throws Exception {
     Random random = new Random(42);
     for (int i = 0; i < 150; i++) {
       anything(random);
     }
-    assertThat(use(acme)).as("nothing is counted before all nodes know how").isEqualTo(Use.NONE);
+    assertThat(use(acme)).as("nothing is counted below the required feature level").isEqualTo(Use.NONE);
     raise();
     for (int i = 0; i < 150; i++) {
       for (int tenant : List.of(0, acme, other)) {
@@ -129,7 +129,7 @@ class TenantUseTest {
   }
 
   @Test
-  void whatWouldBeMoreThanATenantMayUseIsRefusedWithTheLimitAndTheUse() {
+  void quotaRejectionReportsLimitAndUsage() {
     raise();
     store.put(acme, "a", "{}");
     store.put(other, "a", "{}");
@@ -161,7 +161,7 @@ class TenantUseTest {
   }
 
   @Test
-  void noWriteThatWasJudgedBeforeSlipsInBehindASuspension() {
+  void suspensionRejectsInFlightWrite() {
     raise();
     store.put(acme, "a", "{}");
     byte[] underWay = store.encrypt(acme, write("a", "{}"));

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The past is what was live then. */
+/** An as-of read returns what a live read returned at that position. */
 @Tag("faults")
 class TimeTravelIT {
 
@@ -43,10 +43,10 @@ class TimeTravelIT {
         json.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Written, hidden, hidden again, brought back, destroyed, dropped, pruned, in runs of several commands: every answer is the live one of then. */
+  /** Mixes writes, deletes, undeletes, destroys, drops and prunes, some in multi-command proposals. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void everyAnswerAsOfAPositionIsTheOneThatWasLiveThen(long seed) {
+  void asOfReadsMatchLiveHistory(long seed) {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Seen> history = new ArrayList<>();
@@ -104,7 +104,7 @@ class TimeTravelIT {
     };
   }
 
-  /** Numbers with gaps, some of them refused, and times in no order. */
+  /** Imports with gaps in the version numbers, some of them rejected, and unordered timestamps. */
   private static Mutation imported(Random random, String path, long version, int maxVersions) {
     byte[] json = ("{\"v\":\"" + version + "\"}").getBytes(StandardCharsets.UTF_8);
     return Mutation.of(path, new SecretCommand.ImportSecret(version, 1 + random.nextInt(1_000_000),
@@ -147,7 +147,7 @@ class TimeTravelIT {
   }
 
   @Test
-  void howManyVersionsASecretKeptIsToldAsItWasThen() {
+  void asOfReadReportsHistoricalMaxVersions() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       for (int max : List.of(10, 2, 5)) {
         f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.WriteKeeping(max), new byte[]{'{', '}'})));
@@ -161,7 +161,7 @@ class TimeTravelIT {
   }
 
   @Test
-  void anInstantMeansTheNewestEntryThatIsNotLater() {
+  void instantResolvesToLatestEntryNotAfterIt() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Long> times = new ArrayList<>();
       for (int i = 0; i < 40; i++) {
@@ -181,16 +181,16 @@ class TimeTravelIT {
   }
 
   @Test
-  void aPositionBeforeTheFirstEntryOrBehindTheLastIsRefused() {
+  void positionOutsideLogIsRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       assertThatThrownBy(() -> f.store.history().asOf(0)).hasMessage("sequence 0 is outside the applied range, 1 to 2");
       assertThatThrownBy(() -> f.store.history().asOf(3)).hasMessage("sequence 3 is outside the applied range, 1 to 2");
     }
   }
 
-  /** Reads of the log, which are what the past costs: two more than the live read for each later rewrite. */
+  /** Counts log reads, which are the cost of an as-of read: two more than a live read for each later rewrite. */
   @Test
-  void aRecentVersionOfALongStreamIsFoundWithoutWalkingIt() {
+  void recentVersionIsFoundWithoutScanningStream() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       for (int i = 0; i < 500; i++) {
         f.put(0, "long", "{\"i\":\"" + i + "\"}");
@@ -203,10 +203,10 @@ class TimeTravelIT {
       assertThat(past.live(0).orElseThrow().number()).isEqualTo(500);
       assertThat(reads).as("for the current value").hasValue(1);
       assertThat(past.state().versions()).hasSize(10);
-      assertThat(reads).as("for the whole state: the versions that are kept").hasValue(11);
+      assertThat(reads).as("for the whole state: the retained versions").hasValue(11);
       reads.set(0);
       assertThat(SecretPast.of(head, head.named() - 1, at -> counted(f, at, reads))).isEmpty();
-      assertThat(reads).as("for the time before the secret").hasValue(0);
+      assertThat(reads).as("for a position before the secret existed").hasValue(0);
     }
   }
 

@@ -27,7 +27,7 @@ class UnsealingTest {
   @TempDir
   Path directory;
 
-  /** An entry that breaks whatever asks for its parts. */
+  /** An entry that throws when its payloads are read. */
   private record Breaking(Entry entry) implements StoredEntry {
     @Override
     public Optional<byte[]> stored(Part part) {
@@ -35,16 +35,16 @@ class UnsealingTest {
     }
   }
 
-  /** The thread that applies the log must go on, and nobody may be answered by what stayed behind. */
+  /** The apply thread must continue, and no read may be served from the stale state. */
   @Test
-  void whatCannotFollowTheLogIsForgottenAndBuiltAnewBesideIt() throws InterruptedException {
+  void failedUpdateRebuildsStateInBackground() throws InterruptedException {
     try (StoreFixture f = StoreFixture.initialized(directory)) {
       f.put(0, "a", "{}");
       Unsealing unsealing = new Unsealing(f.store.log());
       assertThat(unsealing.unseal(SecretBytes.copyOf(f.rootKey()))).isTrue();
       long sequence = f.store.state().sequence();
 
-      // Whoever builds it anew waits for this thread, as for one that applies.
+      // The rebuild waits for this thread, as it would for the apply thread.
       f.store.log().standingStill(() -> {
         unsealing.applied(List.of(new Breaking(f.store.log().requireEntry(sequence))));
         assertThatThrownBy(unsealing::open).isInstanceOf(SealedException.class);
@@ -58,9 +58,9 @@ class UnsealingTest {
     }
   }
 
-  /** The keys that a rotation brought are read before any is opened; here they are not what its entry commits to. */
+  /** A rotation's keys are read before any is unwrapped. Here they do not match the entry's commitment. */
   @Test
-  void aRootKeyIsWipedWhereTheOthersCannotBeRead() throws IOException {
+  void rootKeyIsWipedIfStoredKeysAreCorrupt() throws IOException {
     long started;
     byte[] root;
     try (StoreFixture f = StoreFixture.initialized(directory)) {

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reads raw entries by docs/verify.md alone: of our classes only those that fetch the stored bytes are used, every offset,
- * label and derivation below is taken from the document.
+ * Verifies raw entries using only docs/verify.md. Product classes only fetch the stored bytes; every offset, label and
+ * derivation below comes from the document.
  */
 class VerifyDocumentTest {
 
@@ -45,7 +45,7 @@ class VerifyDocumentTest {
   Path directory;
 
   @Test
-  void rawEntriesAreReadAndCheckedByTheDocumentAlone() throws GeneralSecurityException {
+  void rawEntriesVerifyAsDocumented() throws GeneralSecurityException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.createTenant("pepsi");
       int pepsi = f.store.tenants().number("pepsi").orElseThrow();
@@ -143,9 +143,9 @@ class VerifyDocumentTest {
     }
   }
 
-  // ---- answers of nodes
+  // ---- access records
 
-  /** Of the tree over one record, whose bytes are those that {@code value} ends with. */
+  /** The root of the tree over one record, whose bytes are the suffix of {@code value}. */
   private static byte[] rootOfOne(byte[] value, long number, byte[] record) throws GeneralSecurityException {
     byte[] head = {8, 3, 18, (byte) (34 + 2 + record.length), 10, 32};
     byte[] seed = Arrays.copyOfRange(value, head.length, head.length + 32);
@@ -177,7 +177,7 @@ class VerifyDocumentTest {
     assertThat(verifier.verify(signed, 4, 64)).isTrue();
   }
 
-  /** Of entries {@code first} to {@code last}, as the document's section on the tree has it. */
+  /** The tree hash of entries {@code first} to {@code last}, as the document defines it. */
   private static byte[] treeHash(StoreFixture f, long first, long last) throws GeneralSecurityException {
     MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
     if (first == last) {

@@ -12,12 +12,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commitment of an entry to its records, against docs/verify.md and the definition of the tree. */
+/** Checks an entry's commitment to its records against docs/verify.md and the definition of the tree. */
 class AccessFrameTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7, 64, 100})
-  void eachRecordIsProvenByItsSaltAloneAndNoOther(int count) {
+  void eachRecordHasInclusionProofWithItsSalt(int count) {
     List<byte[]> records = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       records.add(new AccessRecord("spiffe://a", "cipher encrypt", "p", "rule", "", "r" + i, i, "").encode());

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checkpoints in the log: which are taken, and that the tree they sign is that of the definition. */
+/** Which checkpoints the log accepts, and that they sign the RFC 9162 tree. */
 class CheckpointTest {
 
   private static final Refusal WRONG = new Refusal.CheckpointWrong();
@@ -70,7 +70,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aCheckpointSignsTheTreeOfEverythingBeforeIt() {
+  void checkpointSignsAllEarlierEntries() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       long size = f.store.state().sequence();
@@ -90,7 +90,7 @@ class CheckpointTest {
   }
 
   @Test
-  void theTreeAtEverySizeIsThatOfTheDefinitionOnASealedReplicaToo() throws IOException {
+  void sealedReplicaTreeMatchesRfcAtEverySize() throws IOException {
     try (StoreFixture f = fixture(); EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
       Random random = new Random(7);
       for (int i = 0; i < 40; i++) {
@@ -113,7 +113,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aCheckpointThatIsNotOfThisLogIsRefused() {
+  void mismatchedCheckpointIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       Checkpoint right = SignedCheckpoint.parse(noteOf(f, c -> c)).orElseThrow().checkpoint();
@@ -139,7 +139,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aCheckpointThatIsNotDueIsRefused() {
+  void prematureCheckpointIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       byte[] first = genuine(f);
@@ -158,7 +158,7 @@ class CheckpointTest {
   }
 
   @Test
-  void twoInOneBatchAreDecidedOneAfterTheOther() {
+  void duplicateInSameBatchIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       byte[] checkpoint = genuine(f);
@@ -170,7 +170,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aStoreWithoutATreeGetsItWhenItOpens() throws IOException {
+  void missingTreeIsRebuiltOnOpen() throws IOException {
     long end;
     byte[] root;
     try (StoreFixture f = fixture()) {
@@ -193,19 +193,19 @@ class CheckpointTest {
     }
   }
 
-  /** Keys that others published: that of the Go package note's own example, and that of the Go checksum database. */
+  /** Published keys: the example of Go's note package, and the key of the Go checksum database. */
   @ParameterizedTest
   @ValueSource(strings = {"PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW",
       "sum.golang.org+033de0ae+Ac4zctda0e5eza+HJyk9SxEdh+s3Ux18htTTAD8OuAn8"})
-  void aVerifierKeyIsWrittenAsSignedNoteSays(String published) {
+  void verifierKeyMatchesSignedNoteFormat(String published) {
     String[] parts = published.split("\\+", 3);
     byte[] typed = Base64.getDecoder().decode(parts[2]);
     assertThat(LogKey.vkey(parts[0], Arrays.copyOfRange(typed, 1, typed.length))).isEqualTo(published);
   }
 
-  /** The note of the Go package's own example. */
+  /** The example note of Go's note package. */
   @Test
-  void aPublishedSignatureVerifies() {
+  void publishedSignatureVerifies() {
     byte[] key = Base64.getDecoder().decode("ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW");
     byte[] signed = Base64.getDecoder().decode("x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqf"
         + "qdngotpRZb6KE6RyyBwJnAM=");
@@ -218,9 +218,9 @@ class CheckpointTest {
     assertThat(Ed25519.verify(publicKey, text.getBytes(UTF_8), new byte[64])).isFalse();
   }
 
-  // ---- by hand
+  // ---- helpers
 
-  /** A note over the present tree, changed, under the log's own key. */
+  /** A modified checkpoint of the current tree, signed with the log's key. */
   private static String noteOf(StoreFixture f, UnaryOperator<Checkpoint> change) {
     long size = f.store.state().sequence();
     Checkpoint right = new Checkpoint(Checkpoint.origin(cluster(f)), size, f.store.log().tree().root(size));

@@ -31,7 +31,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** State roots in the log: when they are taken, what they say, and where nodes compare. */
+/** State roots in the log: when they are accepted, what they contain, and where nodes compare them. */
 class StateRootTest {
 
   private static final Refusal NOT_DUE = new Refusal.StateRootNotDue();
@@ -42,7 +42,7 @@ class StateRootTest {
   Path directory;
 
   @Test
-  void itSaysWhatEverythingBeforeItAddedUpToWhoeverProposesSealedOrNot() {
+  void stateRootCoversEarlierEntriesEvenWhenSealed() {
     try (StoreFixture f = fixture()) {
       f.store.unsealing().seal();
       LogState before = f.store.state();
@@ -61,7 +61,7 @@ class StateRootTest {
   }
 
   @Test
-  void itIsTakenOnceASecondAndOnlyAfterSomethingThatIsNotOfTheLogItself() {
+  void stateRootNeedsIntervalAndNewDataEntry() {
     try (StoreFixture f = fixture()) {
       long first = f.accept(f.store.control().stateRoot(NONE)).sequence();
       f.clock += StateRootDecider.INTERVAL;
@@ -81,7 +81,7 @@ class StateRootTest {
   }
 
   @Test
-  void bytesAreComparedThoughNothingCameSinceAndAPassRemembersWhereItIs() {
+  void scrubNeedsNoNewEntryAndTracksProgress() {
     try (StoreFixture f = fixture()) {
       f.accept(f.store.control().stateRoot(NONE));
       assertThat(f.store.log().stateRootHead().scrub()).isEmpty();
@@ -102,7 +102,7 @@ class StateRootTest {
   }
 
   @Test
-  void checkpointsDoNotFollowFromStateRootsAlone() {
+  void stateRootAloneDoesNotMakeCheckpointDue() {
     try (StoreFixture f = fixture()) {
       f.accept(f.store.control().checkpoint(StoreFixture.ALICE));
       f.clock += 2 * StateRootDecider.INTERVAL;
@@ -114,7 +114,7 @@ class StateRootTest {
   }
 
   @Test
-  void whatIsNotOfTheFormIsRefusedAndChangesNothing() {
+  void malformedStateRootIsRejected() {
     try (StoreFixture f = fixture()) {
       byte[] before = f.store.state().root();
       Command command = new LogCommand.RecordStateRoot(NONE);
@@ -132,7 +132,7 @@ class StateRootTest {
   }
 
   @Test
-  void aReplayThatAddsUpToSomethingElseThanTheLogRecordsIsAFault() throws IOException {
+  void replayFailsOnStateRootMismatch() throws IOException {
     long end;
     try (StoreFixture f = fixture()) {
       f.accept(f.store.control().stateRoot(NONE));
@@ -153,10 +153,10 @@ class StateRootTest {
     }
   }
 
-  // ---- points
+  // ---- comparison points
 
   @Test
-  void everyNodeStopsToCompareAtTheSameRaftEntriesAcceptedOrNot() throws IOException {
+  void nodesCompareAtSameRaftEntries() throws IOException {
     List<ComparisonPoint> live = new ArrayList<>();
     List<ComparisonPoint> copy = new ArrayList<>();
     try (StoreFixture f = fixture(); EventStore other = EventStore.open(directory.resolve("other"))) {
@@ -179,7 +179,7 @@ class StateRootTest {
   }
 
   @Test
-  void whatIsCorruptedInMemoryShowsAtTheNextPointThoughTheDiskIsSound() throws IOException {
+  void memoryCorruptionChangesDigest() throws IOException {
     try (StoreFixture f = fixture()) {
       byte[] sound = f.store.state().digest();
       f.store.state().root()[5] ^= 1;
@@ -195,7 +195,7 @@ class StateRootTest {
   }
 
   @Test
-  void rowsAreHeldForOnePointAtATimeAndLetGoWhenTheStoreIsExchangedOrClosed() throws IOException {
+  void frozenRowsAreExclusiveAndReleasedWithStore() throws IOException {
     List<ComparisonPoint> points = new ArrayList<>();
     FrozenRows last;
     try (StoreFixture f = fixture()) {
@@ -221,7 +221,7 @@ class StateRootTest {
     assertThat(last.isOpen()).isFalse();
   }
 
-  // ---- by hand
+  // ---- helpers
 
   private StoreFixture fixture() {
     StoreFixture f = StoreFixture.initialized(directory.resolve("live"));
@@ -234,14 +234,14 @@ class StateRootTest {
         List.of(new EncryptedCommand(command, stream, 0, List.of(), List.of()))).encode();
   }
 
-  /** A good proposal with other fields of protobuf in its body, which decides last. */
+  /** A valid proposal whose command body is replaced with these bytes. */
   private static byte[] withBody(StoreFixture f, byte[] body) {
     try {
       var proposal = io.spike.store.proto.Proposal.parseFrom(f.store.control().stateRoot(NONE)).toBuilder();
       proposal.getCommandsBuilder(0).setRecordStateRoot(io.spike.store.proto.RecordStateRoot.parseFrom(body));
       return proposal.build().toByteArray();
     } catch (com.google.protobuf.InvalidProtocolBufferException e) {
-      // Not even protobuf: as a proposal it would be refused as well.
+      // Not valid protobuf, so it is rejected as a proposal too.
       return body;
     }
   }
@@ -254,9 +254,9 @@ class StateRootTest {
     return ((Outcome.Refused) f.apply(proposal).getFirst()).refusal();
   }
 
-  /** The form of the facts, by hand: docs/verify.md. */
+  /** Builds the expected bytes by hand from docs/verify.md. */
   @Test
-  void itsBytesAreThoseOfTheDocument() {
+  void encodingMatchesDocumentation() {
     try (StoreFixture f = fixture()) {
       byte[] root = f.store.state().root();
       long sequence = f.accept(f.store.control().stateRoot(NONE)).sequence();

@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The stored form of an entry against docs/verify.md, by bytes and not by a round trip. */
+/** Checks the stored bytes of an entry against docs/verify.md, rather than by a round trip. */
 class EntryLayoutTest {
 
   /** Field, offset in the document's table (with two scopes), bytes; each with a value that no other field has. */
@@ -49,7 +49,7 @@ class EntryLayoutTest {
       {"facts", "243", "0000001000000007000000010000000000001313"}};
 
   @Test
-  void everyFieldLiesWhereTheDocumentSays() {
+  void fieldOffsetsMatchDocumentation() {
     byte[] stored = EntryCodec.encode(entry());
     for (String[] field : DOCUMENTED) {
       byte[] expected = HexFormat.of().parseHex(field[2]);
@@ -61,7 +61,7 @@ class EntryLayoutTest {
   }
 
   @Test
-  void theDocumentsBytesAreReadAsTheSameEntry() {
+  void documentedBytesDecodeToSameEntry() {
     ByteBuffer bytes = ByteBuffer.allocate(EntryCodec.encode(entry()).length);
     for (String[] field : DOCUMENTED) {
       bytes.put(HexFormat.of().parseHex(field[2]));

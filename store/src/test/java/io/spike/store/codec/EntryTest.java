@@ -34,7 +34,7 @@ class EntryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void anyEntryComesBackAsItWas(long seed) {
+  void randomEntriesRoundTrip(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 500; i++) {
       Entry entry = entry(random, event(random));
@@ -47,9 +47,8 @@ class EntryTest {
     }
   }
 
-  /** Cut or lengthened anywhere, an entry is refused with one sentence and nothing else. */
   @Test
-  void anEntryOfAnotherLengthIsRefused() {
+  void truncatedOrExtendedEntryIsRejected() {
     Random random = new Random(4);
     byte[] stored = EntryCodec.encode(entry(random, event(random)));
     for (int length = 0; length < stored.length; length++) {
@@ -61,12 +60,12 @@ class EntryTest {
   }
 
   @Test
-  void codesOfKindsSubjectsAndPartsAreUniqueAndForEver() {
+  void codesAreUniqueAndStable() {
     assertThat(Arrays.stream(EntryKind.values()).map(EntryKind::code)).doesNotHaveDuplicates();
     assertThat(Arrays.stream(Subject.values()).map(Subject::code)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 26, 39);
     assertThat(Arrays.stream(Part.values()).map(Part::code)).containsExactly(1, 2, 3, 4);
     for (EntryKind kind : EntryKind.values()) {
-      assertThat(kind.code()).as("%s lies among the codes of its subject", kind).isBetween(firstCode(kind.subject()),
+      assertThat(kind.code()).as("%s is in the code range of its subject", kind).isBetween(firstCode(kind.subject()),
           firstCode(kind.subject()) + 15);
       assertThat(EntryKind.of(kind.code())).isEqualTo(kind);
       assertThat(Subject.of(kind.subject().code())).isEqualTo(kind.subject());

@@ -34,12 +34,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** One event and one command of each kind; their bytes are in files that are never changed. */
+/** One example event and command of each kind. Their bytes are in golden files that never change. */
 final class Examples {
 
   private Examples() {}
 
-  /** What an entry of this kind says. */
   static Event event(EntryKind kind) {
     return switch (kind) {
       case INITIALIZED -> new ClusterEvent.Initialized(filled(16, 1), 3, 2, filled(32, 2),
@@ -99,7 +98,7 @@ final class Examples {
     };
   }
 
-  /** What is proposed to get one. */
+  /** The command that produces an entry of this kind. */
   static Command command(EntryKind kind) {
     List<byte[]> commitments = List.of(filled(32, 3), filled(32, 4), filled(32, 5));
     return switch (kind) {
@@ -161,7 +160,6 @@ final class Examples {
         List.of(3L, 0x0506L));
   }
 
-  /** So many bytes of this value. */
   static byte[] filled(int length, int value) {
     byte[] bytes = new byte[length];
     Arrays.fill(bytes, (byte) value);

@@ -49,14 +49,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Every kind of entry and every head, as bytes in a file that is never changed: a log that was written once is read for
- * ever, and written the same. A new kind or format brings a new file; the old ones stay.
+ * Checks every kind of entry and head against golden files that never change, so that existing logs stay readable and
+ * are written identically. A new kind or format adds a file; the old ones stay.
  */
 class GoldenFilesTest {
 
   @ParameterizedTest
   @EnumSource(EntryKind.class)
-  void entriesOfEveryKindAreReadAndWrittenAsEver(EntryKind kind) throws IOException {
+  void entriesMatchGoldenFiles(EntryKind kind) throws IOException {
     Entry entry = new Entry(header(kind), event(kind));
     byte[] golden = golden("entry-" + kind.code());
     assertThat(hex(EntryCodec.encode(entry))).as("entry-%s.hex", kind.code()).isEqualTo(hex(golden));
@@ -67,7 +67,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void noKindWasEverTakenBack() throws Exception {
+  void everyGoldenFileHasEntryKind() throws Exception {
     URL first = Objects.requireNonNull(GoldenFilesTest.class.getResource("entry-1.hex"));
     try (Stream<Path> files = Files.list(Path.of(first.toURI()).resolveSibling(""))) {
       assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith("entry-")))
@@ -86,7 +86,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void headsAreReadAndWrittenAsEver() throws IOException {
+  void headsMatchGoldenFiles() throws IOException {
     RootEpoch first = rootEpoch(4, 1);
     head("head-cluster", cluster(first, null, false, 0), Cluster::encode, Cluster::decode);
     head("head-cluster-2", cluster(first, null, true, 11), Cluster::encode, Cluster::decode);
@@ -144,7 +144,7 @@ class GoldenFilesTest {
             new PartInfo(Part.REQUEST, 0x80, filled(32, 0xc2))));
   }
 
-  /** The bytes of that file; none where it is not there, so that whoever compares is told what belongs into it. */
+  /** The file's bytes, or none if it is missing, so that the failing comparison prints the expected content. */
   static byte[] golden(String name) throws IOException {
     try (InputStream in = GoldenFilesTest.class.getResourceAsStream(name + ".hex")) {
       return in == null

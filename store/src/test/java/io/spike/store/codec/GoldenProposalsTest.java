@@ -59,8 +59,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What nodes of mixed versions read in the Raft log, and what lies inside encrypted payloads, as bytes in files that are never
- * changed. A round trip would not notice that a field has another number.
+ * Checks the Raft log formats that mixed-version clusters share, and the plaintext of payloads, against golden files
+ * that never change. A round trip would not detect a renumbered field.
  */
 class GoldenProposalsTest {
 
@@ -71,7 +71,7 @@ class GoldenProposalsTest {
 
   @ParameterizedTest
   @EnumSource(EntryKind.class)
-  void proposalsOfEveryKindAreReadAndWrittenAsEver(EntryKind kind) throws IOException {
+  void proposalsMatchGoldenFiles(EntryKind kind) throws IOException {
     Proposal proposal = proposal(command(kind));
     byte[] golden = golden("proposal-" + kind.code());
     assertThat(hex(proposal.encode())).as("proposal-%s.hex", kind.code()).isEqualTo(hex(golden));
@@ -80,7 +80,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void thereIsAFileForEveryCommand() {
+  void everyCommandHasGoldenFile() {
     Stream<Class<?>> ofKinds = Arrays.stream(EntryKind.values()).map(kind -> command(kind).getClass());
     assertThat(
         Stream.concat(ofKinds, Stream.of(SecretCommand.IfCurrent.class, SecretCommand.IfNewest.class,
@@ -89,7 +89,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void anExpectedVersionIsReadAndWrittenAsEver() throws IOException {
+  void ifCurrentMatchesGoldenFile() throws IOException {
     Proposal proposal = proposal(new SecretCommand.IfCurrent(9, new SecretCommand.DeleteVersions(List.of(3L))));
     byte[] golden = golden("proposal-expecting");
     assertThat(hex(proposal.encode())).isEqualTo(hex(golden));
@@ -98,7 +98,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void anExpectedHighestVersionIsReadAndWrittenAsEver() throws IOException {
+  void ifNewestMatchesGoldenFile() throws IOException {
     Proposal proposal = proposal(
         new SecretCommand.IfNewest(9, new SecretCommand.WriteSecret(OptionalLong.empty(), 10)));
     byte[] golden = golden("proposal-expecting-highest");
@@ -108,7 +108,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void aWriteThatChangesHowManyVersionsAreKeptIsReadAndWrittenAsEver() throws IOException {
+  void writeKeepingMatchesGoldenFile() throws IOException {
     Proposal proposal = proposal(new SecretCommand.WriteKeeping(5));
     byte[] golden = golden("proposal-keeping");
     assertThat(hex(proposal.encode())).isEqualTo(hex(golden));
@@ -117,7 +117,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void partsOfBackupsAreReadAndWrittenAsEver() throws IOException {
+  void backupChunksMatchGoldenFiles() throws IOException {
     for (LogPart part : List.of(
         new LogPart(filled(32, 1), 2, List.of(Change.put(Family.HEADS, filled(3, 4), filled(2, 5))), new byte[0]),
         new LogPart(filled(32, 1), 3, List.of(), filled(3, 6)))) {
@@ -128,7 +128,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void notesAreReadAndWrittenAsEver() throws Exception {
+  void metadataMatchesGoldenFiles() throws Exception {
     MetadataFields metadata = MetadataFields.removed(7).withMaxVersions(5).withCasRequired(true)
         .withLifetime(0x0102, 0x0304).withLifetime(0x0506, -1).withCustomMetadata(Map.of("owner", "a team"))
         .withExpiries(Map.of(8L, 0x0708L)).at(9).at(10);
@@ -145,7 +145,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void batchesAreReadAndWrittenAsEver() throws IOException {
+  void batchesMatchGoldenFiles() throws IOException {
     byte[] golden = golden("batch");
     assertThat(hex(BatchFrame.encode(0x0102, List.of(filled(3, 4), filled(2, 5))))).isEqualTo(hex(golden));
     assertThat(Batch.parseFrom(golden).getProposalsList())
@@ -154,7 +154,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void whatIsInsidePayloadsIsWrittenAsEver() throws Exception {
+  void payloadPlaintextsMatchGoldenFiles() throws Exception {
     Descriptor descriptor = Descriptor.newBuilder().setActor("spiffe://a").setPath("p").setPolicy("rule")
         .setReason("why").setClientAddress("10.0.0.1").setOperation("read").build();
     assertThat(hex(descriptor.toByteArray())).isEqualTo(hex(golden("plaintext-descriptor")));

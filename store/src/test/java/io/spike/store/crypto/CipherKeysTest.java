@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The bytes of SPIKE's cipher, and what does not open. */
+/** Compatibility with SPIKE's ciphertext format, and rejection of modified ciphertexts. */
 class CipherKeysTest {
 
   private static SecretBytes key(int first) {
@@ -29,9 +29,12 @@ class CipherKeysTest {
     return keys.decrypt(HexFormat.of().parseHex(hex), 1).map(bytes -> new String(bytes, UTF_8)).orElse("no");
   }
 
-  /** The first from the specification, the second computed with Go's crypto/cipher and, the same, with Python's cryptography. */
+  /**
+   * The first vector is from the specification. The second was computed with both Go's crypto/cipher and Python's
+   * cryptography.
+   */
   @Test
-  void blobsOfOtherProgramsOpen() {
+  void decryptsExternalTestVectors() {
     try (CipherKeys keys = of(1)) {
       assertThat(opened(keys, "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c"))
           .isEqualTo("spike");
@@ -43,7 +46,7 @@ class CipherKeysTest {
   }
 
   @Test
-  void anyBytesComeBackAndAnyChangedBitOrLostByteOpensNothing() {
+  void roundTripsAndRejectsTampering() {
     Random random = new Random(5);
     try (CipherKeys keys = of(1); CipherKeys others = of(2)) {
       for (int length : new int[]{0, 1, 15, 16, 17, 255, 4096, 65_536}) {
@@ -66,14 +69,14 @@ class CipherKeysTest {
   }
 
   @Test
-  void theNewestEpochEncryptsAndEveryEpochDecrypts() throws Exception {
+  void newestEpochEncryptsAndAllDecrypt() throws Exception {
     try (CipherKeys keys = of(1); SecretBytes first = key(1); SecretBytes second = key(50)) {
       byte[] old = keys.encrypt(new byte[]{7});
       keys.addOwn(2, second.duplicate());
       assertThat(Crypto.decrypt(second, new byte[0], keys.encrypt(new byte[]{8}), 0)).containsExactly(8);
       assertThat(keys.decrypt(old, 0)).hasValue(new byte[]{7});
       keys.addOwn(2, first.duplicate());
-      assertThat(Crypto.decrypt(second, new byte[0], keys.encrypt(new byte[]{9}), 0)).as("a known epoch stays")
+      assertThat(Crypto.decrypt(second, new byte[0], keys.encrypt(new byte[]{9}), 0)).as("an existing epoch is not replaced")
           .containsExactly(9);
     }
   }

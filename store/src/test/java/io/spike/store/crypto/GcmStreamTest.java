@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Against {@link Crypto}, which holds messages whole. */
+/** Compares the streaming cipher with {@link Crypto}, which processes whole messages. */
 class GcmStreamTest {
 
   private static final byte[] NO_AAD = {};
@@ -33,7 +33,7 @@ class GcmStreamTest {
     return bytes;
   }
 
-  /** Gives some bytes at a time, as a network does. */
+  /** Returns a few bytes per read, as a network does. */
   private InputStream trickle(byte[] bytes) {
     return new ByteArrayInputStream(bytes) {
       @Override
@@ -54,7 +54,7 @@ class GcmStreamTest {
   }
 
   @Test
-  void whatIsEncryptedInPiecesOpensWholeAndTheOtherWayRound() throws Exception {
+  void streamingAndOneShotCiphersInteroperate() throws Exception {
     for (int length : LENGTHS) {
       byte[] plain = bytes(length);
       byte[] inPieces = encrypted(plain);
@@ -69,7 +69,7 @@ class GcmStreamTest {
   }
 
   @Test
-  void oneBitThatIsNotAsItWasEncryptedIsSeenBeforeAnythingIsOpened() throws Exception {
+  void flippedBitFailsVerification() throws Exception {
     for (int length : LENGTHS) {
       byte[] encrypted = encrypted(bytes(length));
       for (int at : new int[]{0, 11, 12, 12 + length / 2, 12 + length, encrypted.length - 1}) {
@@ -86,7 +86,7 @@ class GcmStreamTest {
   }
 
   @Test
-  void whatEndsTooEarlyIsNoPlaintext() throws IOException {
+  void truncatedStreamThrowsEof() throws IOException {
     byte[] encrypted = encrypted(bytes(100));
     assertThatThrownBy(() -> GcmStream.opens(key, trickle(encrypted), encrypted.length + 20))
         .isInstanceOf(EOFException.class);
@@ -96,7 +96,7 @@ class GcmStreamTest {
   }
 
   @Test
-  void anyOfATenantsKeysOpensAndTheNewestEncrypts() throws Exception {
+  void streamEncryptsWithNewestKeyAndDecryptsWithAny() throws Exception {
     byte[] plain = bytes(50_000);
     try (CipherKeys keys = new CipherKeys(); CipherKeys strangers = new CipherKeys()) {
       byte[] old = Crypto.encrypt(key, NO_AAD, plain);

@@ -21,7 +21,7 @@ class HpkeTest {
       .parseHex("07a37cbc142093c8b755dc1b10e86cb426374ad16aa853ed0bdfc0b2b86d1c7c");
 
   @Test
-  void opens_what_another_implementation_encrypted() throws Exception {
+  void decryptsGoTestVector() throws Exception {
     // Made by crypto/hpke of Go 1.26: Seal(key, HKDFSHA256(), AES256GCM(), "info", text).
     byte[] encrypted = HexFormat.of().parseHex("273db3d01770c2321dc26709ebd6cb426f271bdf4ed6664e809b3e8a13322523"
         + "ff5dc00548a613b57798e7267e67ec2d0b909dd50b69c5b598f93b24d0baa10c2b0311");
@@ -31,7 +31,7 @@ class HpkeTest {
   }
 
   @Test
-  void opens_what_it_encrypted_and_nothing_that_was_changed() throws Exception {
+  void roundTripsAndRejectsTampering() throws Exception {
     byte[] encrypted = Hpke.encrypt(PUBLIC_KEY, INFO, TEXT);
     assertThat(encrypted).hasSize(32 + TEXT.length + 16).isNotEqualTo(Hpke.encrypt(PUBLIC_KEY, INFO, TEXT));
     try (SecretBytes key = privateKey()) {

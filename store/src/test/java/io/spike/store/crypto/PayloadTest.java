@@ -29,15 +29,15 @@ class PayloadTest {
   }
 
   @Test
-  void whatWasEncryptedOpensInItsOwnContext() throws UnopenableException {
+  void payloadDecryptsInItsOwnContext() throws UnopenableException {
     Payload payload = Payload.encrypt(key, 1, CONTEXT, content);
     assertThat(Payload.decrypt(key, CONTEXT, payload.commitment(), payload.stored())).isEqualTo(content);
     assertThat(Payload.wellFormed(payload.stored(), payload.size())).isTrue();
   }
 
-  /** Moving a ciphertext to another cluster, tenant, stream, kind, part, request or ordinal makes it unopenable. */
+  /** Tries another cluster, tenant, stream, kind, part, request and ordinal. */
   @Test
-  void aPayloadOpensNowhereElse() {
+  void payloadIsBoundToItsContext() {
     Payload payload = Payload.encrypt(key, 1, CONTEXT, content);
     byte[] otherCluster = new byte[16];
     otherCluster[15] = 1;
@@ -56,7 +56,7 @@ class PayloadTest {
   }
 
   @Test
-  void oneCipherOpensWhatEachKeyEncryptedAlsoAfterARefusal() throws UnopenableException {
+  void cipherIsReusableAcrossKeysAndFailures() throws UnopenableException {
     PayloadCipher cipher = new PayloadCipher();
     try (SecretBytes other = Crypto.randomKey()) {
       for (SecretBytes encrypting : List.of(key, other, key)) {
@@ -72,7 +72,7 @@ class PayloadTest {
   }
 
   @Test
-  void anotherRecordBesideAnHonestCommitmentIsRefused() {
+  void commitmentMismatchIsRejected() {
     Payload honest = Payload.encrypt(key, 1, CONTEXT, content);
     Payload forged = Payload.encrypt(key, 1, CONTEXT, content);
     assertThatThrownBy(() -> Payload.decrypt(key, CONTEXT, honest.commitment(), forged.stored()))
@@ -83,23 +83,23 @@ class PayloadTest {
   }
 
   @Test
-  void theSameContentEncryptedTwiceSharesNothing() {
+  void encryptionIsRandomized() {
     Payload one = Payload.encrypt(key, 1, CONTEXT, content);
     Payload two = Payload.encrypt(key, 1, CONTEXT, content);
     assertThat(one.commitment()).isNotEqualTo(two.commitment());
     assertThat(one.stored()).isNotEqualTo(two.stored());
   }
 
-  /** Multiples of 64 up to 1 KiB, Padmé above; the figures of the second kind are worked out by hand. */
+  /** Multiples of 64 up to 1 KiB, and Padmé above. The Padmé values were derived without the code under test. */
   @ParameterizedTest
   @CsvSource({"1,64", "64,64", "65,128", "1024,1024", "1025,1088", "1088,1088", "1089,1152", "9000,9216",
       "1048576,1048576", "1048577,1081344"})
-  void paddingHidesTheLength(int length, int padded) {
+  void paddingHidesLength(int length, int padded) {
     assertThat(Payload.padded(length)).isEqualTo(padded);
   }
 
   @Test
-  void aTruncatedPayloadIsNotWellFormed() {
+  void truncatedPayloadIsMalformed() {
     Payload payload = Payload.encrypt(key, 1, CONTEXT, content);
     assertThat(Payload.wellFormed(new byte[0], 0)).isFalse();
     assertThat(Payload.wellFormed(payload.stored(), payload.size() + 64)).isFalse();

@@ -24,7 +24,7 @@ class SecretBytesTest {
   private static final int ENOMEM = 12;
 
   @Test
-  void copyGivesBackWhatWasPutInAndLeavesTheSourceAlone() {
+  void copyOfKeepsSourceIntact() {
     byte[] source = {1, 2, 3, 4, 5};
     try (var secret = SecretBytes.copyOf(source)) {
       assertThat(secret.copy()).containsExactly(1, 2, 3, 4, 5);
@@ -43,7 +43,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void theSliceReadsAsZeroAfterClose() {
+  void closeZeroesMemory() {
     var secret = SecretBytes.random(48, new SecureRandom());
     var slice = secret.open();
     assertThat(slice.toArray(ValueLayout.JAVA_BYTE)).isNotEqualTo(new byte[48]);
@@ -52,7 +52,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void useAfterCloseIsRefusedAndASecondCloseIsNot() {
+  void useAfterCloseThrowsAndCloseIsIdempotent() {
     var secret = SecretBytes.copyOf(new byte[]{7});
     secret.close();
     secret.close();
@@ -63,7 +63,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void theHeapCopyOfUseIsWipedAlsoWhenTheActionFails() {
+  void useWipesHeapCopyEvenOnFailure() {
     var seen = new ArrayList<byte[]>();
     try (var secret = SecretBytes.copyOf(new byte[]{1, 2, 3})) {
       int sum = secret.use(bytes -> {
@@ -80,7 +80,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void matchesLooksAtEveryByteAndAtTheLength() {
+  void matchesComparesEveryByteAndLength() {
     byte[] bytes = new byte[32];
     new Random(1).nextBytes(bytes);
     try (var secret = SecretBytes.copyOf(bytes)) {
@@ -95,14 +95,14 @@ class SecretBytesTest {
   }
 
   @Test
-  void toStringShowsTheLengthAlone() {
+  void toStringShowsOnlyLength() {
     try (var secret = SecretBytes.copyOf("canary".getBytes(StandardCharsets.US_ASCII))) {
       assertThat(secret).hasToString("SecretBytes[6]");
     }
   }
 
   @Test
-  void aDuplicateOutlivesItsOrigin() {
+  void duplicateOutlivesOriginal() {
     var origin = SecretBytes.copyOf(new byte[]{9, 8});
     try (var twin = origin.duplicate()) {
       origin.close();
@@ -111,7 +111,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void anEmptySecretAndOneLargerThanARegionWork() {
+  void supportsEmptyAndMultiRegionSecrets() {
     byte[] large = new byte[LockedMemory.REGION_BYTES + 1];
     new Random(2).nextBytes(large);
     try (var none = SecretBytes.copyOf(new byte[0]); var much = SecretBytes.copyOf(large)) {
@@ -121,7 +121,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void fourThousandKeysShareFewPagesAndTheirMemoryIsUsedAgain() {
+  void smallKeysSharePagesAndReuseMemory() {
     var memory = new LockedMemory(LockPolicy.WARN, LinuxMemory::lock);
     for (int round = 0; round < 3; round++) {
       var keys = new ArrayList<SecretBytes>();
@@ -137,7 +137,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void pagesOfALargeSecretAreGivenBackAndTheBoundHolds() {
+  void largeSecretReleasesPagesAndLimitApplies() {
     var memory = new LockedMemory(LockPolicy.WARN, _ -> 0);
     new SecretBytes(memory, new byte[1 << 20]).close();
     assertThat(memory.mappedBytes()).isZero();
@@ -147,7 +147,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void whereLockingFailsProductionRefusesAndDevelopmentGoesOn() {
+  void lockFailureIsFatalOnlyInProduction() {
     var production = new LockedMemory(LockPolicy.from(Map.of()), _ -> ENOMEM);
     assertThatIllegalStateException().isThrownBy(() -> new SecretBytes(production, new byte[32]))
         .withMessageContaining("errno 12").withMessageContaining("SPIKE_ALLOW_UNLOCKED_MEMORY");
@@ -160,7 +160,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void thePagesAreLockedAndLeftOutOfDumpsAndForks() throws Exception {
+  void pagesAreLockedAndExcludedFromDumpsAndForks() throws Exception {
     try (var secret = SecretBytes.copyOf(new byte[32])) {
       assumeTrue(SecretBytes.locked(), "memory cannot be locked here");
       assertThat(vmFlags(secret.open().address())).contains("lo", "dd", "wf");
@@ -168,7 +168,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void manyThreadsNeverSeeEachOthersBytes() throws Exception {
+  void concurrentSecretsAreIsolated() throws Exception {
     try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
       var tasks = new ArrayList<Callable<Boolean>>();
       for (int task = 0; task < 64; task++) {

@@ -26,7 +26,7 @@ class FileTreesTest {
   }
 
   @Test
-  void aFileIsReplacedWholeAndWhatACrashLeftBesideItIsWrittenOver() throws IOException {
+  void writeReplacesFileAndCrashLeftover() throws IOException {
     Path file = root.resolve("owner");
     Files.writeString(root.resolve("owner.new"), "half of what a process wrote that was killed");
     FileTrees.write(file, new byte[]{1, 2});
@@ -36,7 +36,7 @@ class FileTreesTest {
   }
 
   @Test
-  void anExchangeLeavesTheSuccessorAlone() throws IOException {
+  void exchangeKeepsOnlyNewTree() throws IOException {
     tree(live, "before");
     tree(next, "after");
     FileTrees.exchange(live, () -> {});
@@ -44,7 +44,7 @@ class FileTreesTest {
   }
 
   @Test
-  void aCrashWhileTheSuccessorIsWrittenKeepsTheFormer() throws IOException {
+  void crashWhileWritingNewTreeKeepsOldOne() throws IOException {
     tree(live, "before");
     tree(next, "half");
     FileTrees.settle(live);
@@ -52,7 +52,7 @@ class FileTreesTest {
   }
 
   @Test
-  void aCrashBetweenTheRenamesGivesTheSuccessor() throws IOException {
+  void crashBetweenRenamesKeepsNewTree() throws IOException {
     tree(old, "before");
     tree(next, "after");
     FileTrees.settle(live);
@@ -60,14 +60,14 @@ class FileTreesTest {
   }
 
   @Test
-  void aFormerThatIsAllThereIsIsPutBackAndNotDeleted() throws IOException {
+  void loneOldTreeIsRestored() throws IOException {
     tree(old, "before");
     FileTrees.settle(live);
     left("before");
   }
 
   @Test
-  void aCrashBeforeTheFormerIsDeletedKeepsTheSuccessor() throws IOException {
+  void crashBeforeDeletingOldTreeKeepsNewOne() throws IOException {
     tree(live, "after");
     tree(old, "before");
     FileTrees.settle(live);
@@ -75,7 +75,7 @@ class FileTreesTest {
   }
 
   @Test
-  void aHalfWrittenSuccessorOfNothingIsNothing() throws IOException {
+  void lonePartialNewTreeIsDeleted() throws IOException {
     tree(next, "half");
     FileTrees.settle(live);
     try (Stream<Path> files = Files.list(root)) {
@@ -84,7 +84,7 @@ class FileTreesTest {
   }
 
   @Test
-  void aCopySharesOnlyWhatNeverChanges() throws IOException {
+  void copyHardLinksOnlyImmutableFiles() throws IOException {
     tree(live, "same");
     Files.writeString(live.resolve("shared.sst"), "bytes");
     FileTrees.copy(live, next, file -> file.toString().endsWith(".sst"));

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who did what, found by whatever is asked, in an index that follows the log. */
+/** Queries of the audit index, which follows the log. */
 @Timeout(60)
 class AuditIndexTest {
 
@@ -55,7 +55,7 @@ class AuditIndexTest {
   private StoreFixture f;
   private AuditIndex index;
   private int pepsi;
-  /** Of the newest answer of each tenant. */
+  /** The number of each tenant's latest access record. */
   private final Map<Integer, Long> numbers = new HashMap<>();
 
   @BeforeEach
@@ -95,7 +95,7 @@ class AuditIndexTest {
     List<String> found = new ArrayList<>();
     Indexed.@Nullable Place after = null;
     do {
-      // Two at a time, so that each answer is put together from several walks.
+      // Two per page, so that each result spans several walks.
       after = index.read().walk(filter, after, 2, record -> found.add(record.what().operation() + " "
           + record.what().path() + " " + record.what().version()));
     } while (after != null);
@@ -112,7 +112,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void whatCameWhileATenantsKeysWereAwayIsFoundOnceTheyAreBack() throws Exception {
+  void recordsAreIndexedAfterTenantUnseal() throws Exception {
     toLevel3();
     answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
     assertThat(found(of(pepsi, APP, "", ""))).hasSize(1);
@@ -126,11 +126,11 @@ class AuditIndexTest {
     assertThat(found(of(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db 2",
         "secret get tenants/pepsi/db 1");
     answered(pepsi, read(APP, "tenants/pepsi/db", 3, 7));
-    assertThat(found(of(pepsi, APP, "", ""))).as("each once").hasSize(3);
+    assertThat(found(of(pepsi, APP, "", ""))).as("no duplicates").hasSize(3);
   }
 
   @Test
-  void whatWasWrittenReadAndDeniedIsFoundByEverythingThatIsAsked() throws Exception {
+  void everyFilterFindsWritesReadsAndDenials() throws Exception {
     long written = f.clock;
     f.put(pepsi, "db/creds", "{}");
     long entry = answered(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5),
@@ -160,7 +160,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void anIdentityWithManySecretsGetsSeveralPagesOfUses() throws Exception {
+  void usageSummaryIsPaged() throws Exception {
     for (int first = 0; first <= IndexReader.MAX_USES; first += 200) {
       answered(0, IntStream.range(first, first + 200).mapToObj(i -> read(APP, "db" + i, 1, i + 1))
           .toArray(AccessRecord[]::new));
@@ -176,7 +176,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void usesAreSummedUpOnceHoweverOftenTheIndexIsBuilt() throws Exception {
+  void rebuildDoesNotDoubleCountUsage() throws Exception {
     long written = f.clock;
     f.put(0, "db", "{}");
     answered(0, read(APP, "db", 1, 5), read(APP, "db", 1, 9), read(OTHER, "db", 1, 7));
@@ -198,7 +198,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void operatorActsAndRequestsWhileSealedAreFoundInTheirTenant() throws Exception {
+  void operatorAndSealedRecordsBelongToTheirTenant() throws Exception {
     toLevel3();
     int other = f.createTenant("other");
     seal(1);
@@ -212,7 +212,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void allRecordsOfAReusedRequestIdAreFoundAcrossPagesAndTenants() throws Exception {
+  void reusedRequestIdIsFoundAcrossPagesAndTenants() throws Exception {
     List<Long> expected = new ArrayList<>();
     for (int tenant : List.of(0, pepsi)) {
       AccessRecord[] told = new AccessRecord[250];
@@ -237,7 +237,7 @@ class AuditIndexTest {
     }
   }
 
-  /** Closes the index, which writes all of it to files, and gives its rows by table. */
+  /** Closes the index to flush it, and returns its rows in these tables. */
   private List<SortedRows.Row> storedRows(Set<Byte> tables) throws Exception {
     await();
     f.store.projections().close();
@@ -269,7 +269,7 @@ class AuditIndexTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"expired", "expired, then sealed", "erased"})
-  void removedRecordsAndTheirTotalsLeaveTheFilesEvenAfterARestart(String how) throws Exception {
+  void removedRecordsAndTotalsAreErasedAfterRestart(String how) throws Exception {
     toLevel3();
     long old = answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
     List<SortedRows.Row> rows = storedRows(Set.of(RecordBlock.TABLE, Totals.USED)).stream()
@@ -320,11 +320,11 @@ class AuditIndexTest {
   }
 
   @Test
-  void numbersThatTheLogLacksAreARecordOfTheirOwn() throws Exception {
+  void missingRecordNumbersAreIndexedAsGap() throws Exception {
     answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
     answered(pepsi, read(APP, "tenants/pepsi/db", 1, 6));
     numbers.merge(pepsi, 3L, Long::sum);
-    // Their entry tells of three answers in two records: the last one's place must stay its own.
+    // The entry holds three records, of which only two are readable. The last one must keep its own position.
     f.accept(f.store.accesses().propose(pepsi, StoreFixture.ALICE, "nexus-1", 1, 6,
         List.of(read(APP, "tenants/pepsi/db", 1, 7).encode(), new byte[0],
             read(OTHER, "tenants/pepsi/db", 1, 7).encode())));
@@ -342,13 +342,13 @@ class AuditIndexTest {
   }
 
   @Test
-  void recordsOfManyEntriesComeInTheOrderOfTheirTimesHoweverTheyArePaged() throws Exception {
+  void recordsAreTimeOrderedAtAnyPageSize() throws Exception {
     Random random = new Random(7);
     List<AccessRecord> all = new ArrayList<>();
     for (int entry = 0; entry < 12; entry++) {
       AccessRecord[] told = new AccessRecord[1 + random.nextInt(60)];
       for (int i = 0; i < told.length; i++) {
-        // Entries overlap: each tells of the same three seconds.
+        // The entries overlap: each covers the same three seconds.
         told[i] = read(random.nextBoolean() ? APP : OTHER, "tenants/pepsi/db/" + random.nextInt(3), 1,
             random.nextLong(3_000_000_000L));
         all.add(told[i]);
@@ -373,7 +373,7 @@ class AuditIndexTest {
     return records.stream().filter(wanted).map(AccessRecord::time).toList();
   }
 
-  /** Of what is found with so many looked at together, the entries of the fixture itself left out. */
+  /** The timestamps of the matching reads at this page size, excluding the fixture's own entries. */
   private List<Long> times(AuditFilter filter, int page) {
     List<Long> times = new ArrayList<>();
     Indexed.@Nullable Place after = null;
@@ -384,7 +384,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void oldRecordsGoFromItAsFromTheLogAndEntriesStay() throws Exception {
+  void retentionRemovesRecordsButKeepsEntries() throws Exception {
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     long old = answered(pepsi, read(APP, "tenants/pepsi/db/a", 1, 5), read(OTHER, "tenants/pepsi/db/b", 1, 6));
@@ -414,7 +414,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void noNameIsOnItsDiskAndItGoesOnWhereItStood() throws Exception {
+  void indexHasNoPlaintextAndResumesAfterReopen() throws Exception {
     f.put(pepsi, "db/creds", "{}");
     answered(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5));
     await();
@@ -433,7 +433,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void itIsBuiltAnewWhereItsFilesAreDamaged() throws Exception {
+  void damagedIndexIsRebuilt() throws Exception {
     f.put(pepsi, "db/creds", "{}");
     answered(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5));
     await();

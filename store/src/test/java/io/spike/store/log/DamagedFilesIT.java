@@ -31,9 +31,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * One file of a store is damaged while it is closed. Whatever the damage, the store refuses, naming the file, or gives a
- * state that it once had: never wrong data. An older state is as good as none lost, since the Raft log or a snapshot goes
- * on from there.
+ * Damages one file of a closed store. The store must either fail and name the file, or return a state that it once had.
+ * An older state is safe, because the Raft log or a snapshot brings it up to date.
  */
 @Tag("faults")
 class DamagedFilesIT {
@@ -43,30 +42,28 @@ class DamagedFilesIT {
   @TempDir
   Path directory;
 
-  /** What may become of a file. */
   enum Damage {
-    /** Only its first half is there. */
+    /** Only the first half remains. */
     TRUNCATED {
       @Override
       byte[] of(byte[] file, Random random) {
         return Arrays.copyOf(file, file.length / 2);
       }
     },
-    /** Its last bytes are not there. */
+    /** The last bytes are missing. */
     CUT_SHORT {
       @Override
       byte[] of(byte[] file, Random random) {
         return Arrays.copyOf(file, file.length - 1 - random.nextInt(Math.min(60, file.length)));
       }
     },
-    /** It is there, with nothing in it. */
     EMPTY {
       @Override
       byte[] of(byte[] file, Random random) {
         return new byte[0];
       }
     },
-    /** A stretch of it never reached the disk. */
+    /** One range never reached the disk. */
     TORN {
       @Override
       byte[] of(byte[] file, Random random) {
@@ -76,7 +73,6 @@ class DamagedFilesIT {
         return torn;
       }
     },
-    /** One bit turned. */
     BIT_FLIPPED {
       @Override
       byte[] of(byte[] file, Random random) {
@@ -91,7 +87,7 @@ class DamagedFilesIT {
 
   @ParameterizedTest
   @EnumSource
-  void damageIsRefusedByTheNameOfTheFileOrDoesNoHarm(Damage damage) throws IOException {
+  void damageIsReportedOrHarmless(Damage damage) throws IOException {
     Path sound = directory.resolve("sound");
     Map<Long, String> states = history(sound);
     Random random = new Random(damage.ordinal());
@@ -111,14 +107,14 @@ class DamagedFilesIT {
               .doesNotContain("\n");
         }
         assertThat(outcome.isEmpty() && !name.startsWith("OPTIONS") && damage == Damage.EMPTY)
-            .as("%s of nothing", name).isFalse();
+            .as("an empty %s is accepted", name).isFalse();
       }
     }
     assertThat(refused).isGreaterThan(2);
   }
 
   @Test
-  void aMissingFileIsRefusedByItsNameAndNothingIsBegunInItsPlace() throws IOException {
+  void missingFileIsReportedAndNotRecreated() throws IOException {
     Path sound = directory.resolve("sound");
     history(sound);
     for (String name : files(sound, "CURRENT", "MANIFEST-", ".sst")) {
@@ -134,11 +130,11 @@ class DamagedFilesIT {
     }
   }
 
-  /** Everything that is in it, at several moments at which it was on disk: by Raft index. */
+  /** Fills a store and returns a digest of each state that it flushed, by Raft index. */
   private static Map<Long, String> history(Path place) throws IOException {
     Map<Long, String> states = new TreeMap<>(Map.of(-1L, ""));
     try (StoreFixture f = StoreFixture.initialized(place)) {
-      // Fewer rounds than make RocksDB merge files: each one in the directory counts.
+      // Too few rounds to trigger compaction, so every file in the directory is needed.
       for (int round = 0; round < 2; round++) {
         for (int i = 0; i < 25; i++) {
           f.put(0, "p" + i, "{\"value\":\"" + "x".repeat(100) + round + "\"}");
@@ -152,7 +148,7 @@ class DamagedFilesIT {
     return states;
   }
 
-  /** Opens it and reads all there is; what it was refused with, empty when it gave a state that it once had. */
+  /** Opens and reads the whole store. Returns the error, or an empty string if the store has an earlier valid state. */
   private static String read(Path victim, Map<Long, String> states) {
     try (EventStore store = EventStore.open(victim)) {
       long index = store.state().raft().index();

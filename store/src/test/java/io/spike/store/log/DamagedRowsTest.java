@@ -27,16 +27,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A block of a table is damaged which the store does not read until a proposal needs a row of it. What could not be read is never
- * taken for what is not there: the replica ends before it decides.
+ * Damages a table block that the store reads only when a proposal needs one of its rows. An unreadable row must not be
+ * treated as absent: the replica fails before it decides.
  */
 class DamagedRowsTest {
 
-  /** Enough that the row in the middle shares its block with nothing that is read before it. */
+  /** Enough that the middle row shares its block with no row that is read earlier. */
   private static final int SECRETS = 400;
   private static final long LATER = 1_000_000;
 
-  /** Encrypts a proposal about a secret that was written. */
+  /** Encrypts a proposal about an existing secret. */
   @FunctionalInterface
   private interface Again {
     byte[] encrypt(StoreFixture f, int tenant, int secret);
@@ -46,21 +46,21 @@ class DamagedRowsTest {
   private Path directory = Path.of("");
 
   @Test
-  void aSecretThatCannotBeReadIsNotWrittenOverByWhoExpectsNone() throws IOException {
+  void unreadableSecretIsNotTreatedAsAbsent() throws IOException {
     endsBeforeItDecides(Header::stream, (f, tenant, victim) -> f.encrypt(tenant,
         Mutation.of(path(victim), new SecretCommand.WriteSecret(OptionalLong.of(0), 10),
             "{}".getBytes(StandardCharsets.UTF_8))));
   }
 
   @Test
-  void aRequestWhoseRecordCannotBeReadIsNotRunAgain() throws IOException {
+  void unreadableRequestRecordIsNotExecutedAgain() throws IOException {
     endsBeforeItDecides(Header::request,
         (f, tenant, victim) -> f.encrypt(tenant, request(victim), StoreFixture.write(path(victim), "{}")));
   }
 
   /**
-   * @param name in the key of the row to damage, of the entry that wrote the secret
-   * @param proposal that needs the row
+   * @param name selects the key of the row to damage from the entry that wrote the secret
+   * @param proposal builds a proposal that needs the row
    */
   private void endsBeforeItDecides(Function<Header, Blinded> name,
       Again proposal) throws IOException {
@@ -100,9 +100,9 @@ class DamagedRowsTest {
     return "first-" + secret;
   }
 
-  /** Turns a bit of the first row whose key ends with {@code name}: the entry itself is in a table of another column family. */
+  /** Flips a bit of the first row whose key ends with {@code name}. The entry itself is in another column family. */
   private static void damage(Path store, byte[] name) throws IOException {
-    // A key leaves out what it begins with like the one before it.
+    // RocksDB omits the prefix that a key shares with the previous one.
     byte[] end = Arrays.copyOfRange(name, 2, name.length);
     int rows = 0;
     try (Stream<Path> files = Files.list(store)) {
@@ -119,7 +119,9 @@ class DamagedRowsTest {
     assertThat(rows).as("damaged rows").isEqualTo(1);
   }
 
-  /** Behind a key come eight bytes of RocksDB's, 1 and a number, which no entry has behind a name. */
+  /**
+   * RocksDB follows a key with eight bytes, a type and a sequence number, which tell it from a name inside an entry.
+   */
   private static int rowWithKey(byte[] table, byte[] end) {
     for (int at = 0; at + end.length + 8 <= table.length; at++) {
       if (Arrays.equals(table, at, at + end.length, end, 0, end.length)) {

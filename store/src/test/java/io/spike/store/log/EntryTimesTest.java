@@ -16,7 +16,7 @@ class EntryTimesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void whateverTheLogsPaceTheNewestEntryThatIsOldEnoughIsFound(long seed) {
+  void findsLatestEntryAtAnyWriteRate(long seed) {
     Random random = new Random(seed);
     long[] times = new long[1 + random.nextInt(5000)];
     for (int i = 1; i < times.length; i++) {
@@ -31,7 +31,7 @@ class EntryTimesTest {
   }
 
   @Test
-  void whatIsRememberedStaysTrueWhileTheLogGrows() {
+  void cacheStaysValidAsLogGrows() {
     Random random = new Random(1);
     for (int newest = 1; newest < LONG; newest += 1 + newest / 8) {
       for (int i = 0; i < 1000; i++) {
@@ -41,9 +41,9 @@ class EntryTimesTest {
     }
   }
 
-  /** Halving alone takes twenty looks for each of a million entries. */
+  /** A plain binary search needs twenty lookups in a million entries. */
   @Test
-  void anInstantThatNobodyAskedForTakesFewLooksOnceOthersWereAskedFor() {
+  void warmCacheNeedsFewLookupsForNewInstant() {
     Random random = new Random(1);
     for (int i = 0; i < 100_000; i++) {
       find(random.nextLong(1000L * LONG), LONG);
@@ -56,7 +56,7 @@ class EntryTimesTest {
   }
 
   @Test
-  void anInstantThatWasAskedForIsFoundAgainWithoutReadingTheLogThoughItGrew() {
+  void repeatedInstantIsCachedAsLogGrows() {
     for (int newest = 500_000; newest < 500_010; newest++) {
       looks = 0;
       assertThat(find(499_000_500, newest)).isEqualTo(499_000);
@@ -68,7 +68,7 @@ class EntryTimesTest {
     return known.find(instant, times.length - 1, at -> times[Math.toIntExact(at)]);
   }
 
-  /** In a log with an entry each microsecond. */
+  /** Searches a log that has one entry per microsecond. */
   private long find(long instant, int newest) {
     return known.find(instant, newest, at -> {
       looks++;

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log says which versions can read it, and holds no entry that they cannot. */
+/** A log records which versions can read it, and holds no entry that they cannot read. */
 class FeatureLevelTest {
 
   private static final Mutation DENIED = new DenialMutation("db/creds", "read",
@@ -28,7 +28,7 @@ class FeatureLevelTest {
   private Path directory = Path.of("");
 
   @Test
-  void oneWishGivesTheLayoutThatTheLogMayHoldAndBothAreReadAsOneEvent() {
+  void denialLayoutFollowsFeatureLevel() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       assertThat(level(f)).isEqualTo(FeatureLevel.FIRST);
       Entry before = denied(f);
@@ -47,7 +47,7 @@ class FeatureLevelTest {
   }
 
   @Test
-  void anOlderVersionDoesNotOpenWhatANewerOneWrote() {
+  void olderVersionRejectsNewerStore() {
     Path store = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(store)) {
       f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
@@ -68,7 +68,7 @@ class FeatureLevelTest {
   }
 
   @Test
-  void theLevelsThatAreReleasedGetNoMoreKinds() {
+  void releasedLevelsGainNoEntryKinds() {
     assertThat(List.of(EntryKind.values())).allMatch(kind -> kind.since() <= FeatureLevel.NEWEST)
         .filteredOn(kind -> kind.since() == 2).containsExactly(EntryKind.ACCESS_DENIED_BY_NODE);
   }

@@ -35,15 +35,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What applying an entry costs does not depend on how many there were before. Nothing here looks at a clock. */
+/** The cost of applying an entry does not depend on the log's length. The tests count work and do not measure time. */
 @Tag("faults")
 class GrowthIT {
 
   private static final int SHORT = 2_000;
   private static final int LONG = 20_000;
-  /** Entries over which is averaged. */
+  /** The number of entries per measurement. */
   private static final int STRETCH = 1_000;
-  /** Of log time, between two entries: the window of requests is full, and emptied as it fills, long before a log is short. */
+  /**
+   * Log time between entries, large enough that the request window reaches its steady state well within the short log.
+   */
   private static final long STEP = 2_000_000_000;
   private static final double CHANCE = 1.05;
   private static final int FEW_READS = 20;
@@ -52,11 +54,11 @@ class GrowthIT {
   Path directory;
 
   /**
-   * Rows in memory, which count what applying reads and writes.
+   * The work that applying entries causes.
    *
-   * @param read rows asked for, those of scans included
+   * @param read rows requested, including those of scans
    * @param written rows put or deleted
-   * @param bytes of keys and values put
+   * @param bytes size of the keys and values put
    */
   private record Work(long read, long written, long bytes) {
     Work since(Work before) {
@@ -86,7 +88,7 @@ class GrowthIT {
       return new Work(read, written, bytes);
     }
 
-    /** As the store does it. */
+    /** Applies an entry as the store does. */
     void apply(StoreFixture.Applied entry) throws InvalidProtocolBufferException {
       Batch batch = Batch.parseFrom(entry.batch());
       window.begin();
@@ -131,7 +133,7 @@ class GrowthIT {
   }
 
   @Test
-  void anEntryCostsNoMoreInALongLogThanInAShortOne() throws IOException {
+  void applyCostDoesNotGrowWithLogLength() throws IOException {
     CountedRows rows = new CountedRows();
     Map<Integer, Work> stretches = new TreeMap<>();
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"))) {
@@ -149,7 +151,7 @@ class GrowthIT {
           before = rows.work();
         }
       }
-      assertThat(rows.state.root()).as("the store did the same").isEqualTo(f.store.state().root());
+      assertThat(rows.state.root()).as("the real store reached the same state").isEqualTo(f.store.state().root());
     }
     Work young = Optional.ofNullable(stretches.get(SHORT)).orElseThrow();
     Work old = Optional.ofNullable(stretches.get(LONG)).orElseThrow();
@@ -158,11 +160,11 @@ class GrowthIT {
     assertThat((double) old.written).isLessThan(young.written * CHANCE);
     assertThat((double) old.bytes).isLessThan(young.bytes * CHANCE);
     assertThat((double) old.read).isLessThan(young.read * CHANCE);
-    assertThat(old.read).as("a record of the window is read once when it is due, not with every entry before")
+    assertThat(old.read).as("a window record is read once when it expires, not with every earlier entry")
         .isLessThan(FEW_READS * STRETCH);
   }
 
-  /** New secrets, new versions of old ones, removals, denials, and what the log says of itself. */
+  /** A mix of new secrets, new versions, removals, denials, state roots and checkpoints. */
   private static byte[] proposal(StoreFixture f, int tenant, int i) {
     String old = "p" + i % 23;
     return switch (i % 50) {
@@ -177,7 +179,7 @@ class GrowthIT {
   }
 
   @Test
-  void entriesAreAppliedWhileACheckpointIsPrepared() throws IOException {
+  void applyContinuesDuringCheckpointPreparation() throws IOException {
     AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"), step -> watch.get().at(step))) {
       f.put(0, "before", "{}");

@@ -44,8 +44,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever decide takes, no node ends that reads it, with keys or without: not when it is applied, not when the store is unsealed
- * afterwards, and whoever it is not about is served as before.
+ * No accepted entry may crash a node, sealed or unsealed, when it is applied or at a later unseal. Unrelated tenants
+ * must be served as before.
  */
 @Tag("faults")
 class HostileEntriesIT {
@@ -54,31 +54,31 @@ class HostileEntriesIT {
   private static final int BETWEEN_LOOKS = 100;
   private static final String CALLER = "spiffe://spike.ist/steady";
 
-  /** Why nothing harmful of a kind is ever taken. */
+  /** The kinds for which no hostile proposal can be accepted, with the reason. */
   private static final Map<EntryKind, String> NEVER_TAKEN = Map.of(
-      EntryKind.INITIALIZED, "the store has its first keys",
-      EntryKind.ROOT_ROTATION_CLOSED, "all keys must be wrapped anew before, and only those of the prey are",
-      EntryKind.EPOCH_STARTED, "only what fills an empty log brings it",
-      EntryKind.TENANT_ERASED, "the prey lives on, or nothing else would be taken of it",
+      EntryKind.INITIALIZED, "the store is already initialized",
+      EntryKind.ROOT_ROTATION_CLOSED, "all keys must be rewrapped first, and only the target tenant's are",
+      EntryKind.EPOCH_STARTED, "only a restore produces it",
+      EntryKind.TENANT_ERASED, "the target tenant is kept, or its other entries would be rejected",
       EntryKind.TENANT_KEYS_ERASED, "no tenant is erased",
       EntryKind.TENANT_PAYLOADS_ERASED, "no tenant is erased",
       EntryKind.TENANT_ERASURE_CERTIFIED, "no tenant is erased",
-      EntryKind.CHECKPOINTED, "the log's key must have signed what the tree of entries says");
+      EntryKind.CHECKPOINTED, "it needs the log key's signature on the current tree");
   private static final Set<EntryKind> TAKEN = EnumSet.noneOf(EntryKind.class);
 
   @TempDir
   private Path directory = Path.of("");
 
-  /** What decide refuses each time proves nothing: a new kind is to be taken at times, in some round of some seed. */
+  /** A kind that is always rejected proves nothing, so each kind must be accepted in some round of some seed. */
   @AfterAll
   static void everyKindWasTakenButThoseThatCannotBe() {
-    assertThat(TAKEN).as("kinds of which HostileProposals made one that was taken").isEqualTo(
+    assertThat(TAKEN).as("kinds for which a hostile proposal was accepted").isEqualTo(
         EnumSet.complementOf(EnumSet.copyOf(NEVER_TAKEN.keySet())));
   }
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 4, 6, 10})
-  void noEntryEndsANodeThatReadsItOrTouchesOthers(long seed) throws IOException {
+  void hostileEntriesNeitherCrashNodesNorAffectOthers(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("unsealed"));
         EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
@@ -96,7 +96,7 @@ class HostileEntriesIT {
           EntryKind kind = EntryKind.values()[random.nextInt(EntryKind.values().length)];
           if (kind == EntryKind.FEATURE_LEVEL_RAISED && seed % 2 == 1
               || kind == EntryKind.ROOT_ROTATION_STARTED && round < ROUNDS / 2) {
-            // Much is refused from then on.
+            // These entries cause many later proposals to be rejected.
             continue;
           }
           f.clock += random.nextInt(30) == 0 ? PruneDecider.HISTORY : 2 * CheckpointDecider.INTERVAL;
@@ -120,7 +120,7 @@ class HostileEntriesIT {
   }
 
   @Test
-  void aStoreWhoseFirstKeysDoNotOpenStaysSealedAndSaysWhy() throws IOException {
+  void storeWithoutSystemKeysStaysSealed() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("sound"));
         EventStore store = EventStore.open(directory.resolve("faulty"))) {
       Proposal sound = ProposalReader.decode(ByteString.copyFrom(f.initializeProposal())).orElseThrow();
@@ -137,7 +137,7 @@ class HostileEntriesIT {
     }
   }
 
-  /** An operator's answer to whoever sealed the cluster. */
+  /** Unseals the cluster if a hostile proposal sealed it. */
   private static void unseal(StoreFixture f) {
     if (f.store.state().initialized().sealed()) {
       try (SecretBytes root = SecretBytes.copyOf(f.rootKey())) {

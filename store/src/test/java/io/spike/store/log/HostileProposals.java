@@ -67,12 +67,12 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Proposals that are well formed and mean harm, or come of a fault: of a node that has all keys. Keys and policies of one tenant
- * are fair game, and so is whatever is called by {@link #NAMES}; nothing else is touched.
+ * Generates well-formed but malicious or faulty proposals, as a node with all keys could send. They affect only the
+ * target tenant's keys and policies, and the names in {@link #NAMES}.
  */
 final class HostileProposals implements AutoCloseable {
 
-  /** What secrets, policies and tenants are called that they are about. */
+  /** The names of the affected secrets, policies and tenants. */
   private static final List<String> NAMES = List.of("prey-0", "prey-1", "prey-2");
   private static final long FIVE_MINUTES = 5L * 60 * 1_000_000_000;
 
@@ -85,10 +85,10 @@ final class HostileProposals implements AutoCloseable {
   private long requests;
 
   /**
-   * Of a store whose tenants have their first keys.
+   * The store's tenants must still have their first keys.
    *
-   * @param prey the tenant whose keys are fair game
-   * @param lie a name that descriptors claim at times
+   * @param prey the tenant whose keys may be changed
+   * @param lie a name that descriptors sometimes claim falsely
    */
   HostileProposals(EventStore store, byte[] rootKey, int prey, String lie, Random random) {
     this.store = store;
@@ -109,7 +109,7 @@ final class HostileProposals implements AutoCloseable {
     return store.state().initialized();
   }
 
-  /** One of this kind, in a tenant that it may be of. */
+  /** A proposal of this kind, in the given tenant if the kind allows it, or else in the system tenant. */
   byte[] next(EntryKind kind, int tenant, long clock) {
     LogState state = store.state();
     int of = kind.subject() == Subject.SECRET || kind.subject() == Subject.POLICY || kind.subject() == Subject.AUDIT
@@ -127,12 +127,14 @@ final class HostileProposals implements AutoCloseable {
         cluster().rootEpoch(), encrypted).encode();
   }
 
-  /** @param versions of the secret that it is about */
+  /**
+   * @param versions the versions of the affected secret
+   */
   private Command command(EntryKind kind, List<Version> versions) {
     return switch (kind) {
       case INITIALIZED -> Scenario.initialize();
       case SHARDS_DISTRIBUTED -> new ClusterEvent.ShardsDistributed(cluster().rootEpoch());
-      // A level that this version does not know is another version's word, and ends it by design.
+      // An unknown level stops the node by design, because only a newer version would propose it.
       case FEATURE_LEVEL_RAISED -> new ClusterEvent.FeatureLevelRaised(random.nextInt(4) == 0
           ? random.nextInt(FeatureLevel.NEWEST + 1)
           : Math.min(cluster().featureLevel() + 1, FeatureLevel.NEWEST));
@@ -151,13 +153,13 @@ final class HostileProposals implements AutoCloseable {
       case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(prey, random.nextInt(4), tenant().named());
       case CIPHER_KEY_IMPORTED -> new TenantEvent.CipherKeyImported(prey);
       case CIPHER_KEY_ROTATED -> new TenantCommand.RotateCipherKey(prey);
-      // Suspended, it would hide from the test what else harms it.
+      // Never suspends the tenant, which would mask other damage.
       case TENANT_CHANGED ->
         new TenantEvent.TenantChanged(prey, new TenantSettings(Map.of(TenantSetting.CLOSED_TO_OPERATOR,
             (long) random.nextInt(2), TenantSetting.MAX_REQUESTS, random.nextLong(Long.MAX_VALUE))));
       case TENANT_KEYS_MOVED -> new TenantCommand.MoveKeys(new TenantEvent.TenantKeysMoved(prey, 1, bytes(32),
           List.of(bytes(32)), List.of(tenant().named())), tenant().last());
-      // Erased, it would hide from the test what else harms it.
+      // Never erases the tenant, which would mask other damage.
       case TENANT_ERASED -> new TenantEvent.TenantErased(0);
       case TENANT_KEYS_ERASED -> new TenantEvent.TenantKeysErased(prey, tenant().named());
       case TENANT_PAYLOADS_ERASED -> new TenantEvent.TenantPayloadsErased(prey, random.nextLong());
@@ -195,7 +197,7 @@ final class HostileProposals implements AutoCloseable {
     };
   }
 
-  /** Of records that are there still, at times old enough. */
+  /** Removes records that still exist and are sometimes old enough. */
   private Command removal() {
     int of = random.nextBoolean() ? prey : 1;
     RetentionHead.Records which = RetentionHead.Records.of(1 + random.nextInt(2));
@@ -251,7 +253,7 @@ final class HostileProposals implements AutoCloseable {
     }
   }
 
-  /** All that decide asks for, and nothing in it that opens. */
+  /** A re-encryption that passes validation, but whose payloads cannot be decrypted. */
   private Command reencrypt() {
     Tenant tenant = tenant();
     long upTo = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
@@ -304,7 +306,7 @@ final class HostileProposals implements AutoCloseable {
     if (!kind.control() && ordinal == 0) {
       parts.add(clear(Part.REQUEST, bytes(random.nextInt(40))));
     }
-    // Some that there are, twice at times, and some that there are not.
+    // Existing scopes, duplicates and unknown scopes.
     List<Integer> scopes = kind.subject() == Subject.SECRET
         ? random.ints(random.nextInt(4), -1, 6).boxed().toList()
         : List.of();
@@ -318,7 +320,7 @@ final class HostileProposals implements AutoCloseable {
       case NodeEvent.NodeErased c -> NodeErasure.stream(c.node());
       case AuditEvent.AccessRecorded c -> NodeErasure.stream(c.node());
       case AuditEvent.RetentionChanged _,AuditEvent.RecordsRemoved _ -> RetentionHead.STREAM;
-      // At times where the head of a node's records lies.
+      // Sometimes uses the stream of a node's access records.
       case AuditEvent.AccessDenied _ ->
         random.nextBoolean() ? NodeErasure.stream("node-1") : of.stream(Subject.AUDIT, name);
       case TenantEvent.TenantCreated _ -> of.stream(Subject.TENANT, name);
@@ -344,7 +346,7 @@ final class HostileProposals implements AutoCloseable {
         : Value.newBuilder().setContent(ByteString.copyFrom(content)).build().toByteArray();
   }
 
-  /** Keys that decide takes, of which hardly any is what it should be. */
+  /** Keys that pass validation, although almost none is usable. */
   private List<WrappedKey> brought(Command command) {
     int current = cluster().rootEpoch();
     return switch (command) {
@@ -378,7 +380,7 @@ final class HostileProposals implements AutoCloseable {
     List<WrappedKey> brought = new ArrayList<>(List.of(key(WrappedKey.Type.TENANT, number, 1, current),
         key(WrappedKey.Type.CIPHER, number, 1, current), key(WrappedKey.Type.NAME, number, 0, current)));
     if (random.nextInt(3) == 0) {
-      // For others: newer ones than they have, and those that sign for all.
+      // Add newer keys for other tenants, and a log signing key.
       for (int tenant : store.state().tenants().keySet()) {
         brought.add(key(WrappedKey.Type.TENANT, tenant, 99, current));
       }
@@ -396,7 +398,7 @@ final class HostileProposals implements AutoCloseable {
     }
   }
 
-  /** Encrypted as it should be, or not at all. */
+  /** A correctly encrypted part, or garbage. */
   private EncryptedPart part(TenantKeys of, int epoch, Payload.Context context, byte[] content) {
     if (random.nextInt(3) == 0 || of.epoch() != epoch) {
       Payload garbage = garbage(context.part(), PartInfo.COMMITMENT, epoch);

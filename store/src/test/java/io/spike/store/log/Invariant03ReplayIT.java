@@ -37,10 +37,10 @@ class Invariant03ReplayIT {
   @TempDir
   Path directory;
 
-  /** The same proposals under the same stamps, split into batches in any way, sealed from birth: the same state root. */
+  /** A sealed replica that gets the same proposals and timestamps in any batching reaches the same state root. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void replayUnderAnyBatchSplitGivesTheLiveStateRoot(long seed) throws IOException {
+  void anyBatchSplitReplaysToLiveStateRoot(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
         EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
@@ -65,7 +65,7 @@ class Invariant03ReplayIT {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void replayOfTheEventLogWithoutAnyPayloadGivesTheLiveStateRoot(long seed) throws IOException {
+  void eventLogWithoutPayloadsReplaysToLiveStateRoot(long seed) throws IOException {
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"))) {
       history(live, new Random(seed));
       LogState state = live.store.state();
@@ -77,7 +77,7 @@ class Invariant03ReplayIT {
   }
 
   @Test
-  void sealsAndWhatOperatorsDidReplayToTheSameState() throws IOException {
+  void sealsAndOperatorActionsReplayToSameState() throws IOException {
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"))) {
       live.put(0, "a", "{}");
       live.accept(live.store.control().recoveryShardsGiven(StoreFixture.ALICE));
@@ -99,7 +99,7 @@ class Invariant03ReplayIT {
   }
 
   @Test
-  void aStoreClosedAndReopenedBetweenAnyTwoEntriesGoesOnAsIfNothingHadBeen() throws IOException {
+  void reopeningAfterEveryEntryGivesSameState() throws IOException {
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"))) {
       history(live, new Random(7));
       Path again = directory.resolve("again");
@@ -114,10 +114,9 @@ class Invariant03ReplayIT {
     }
   }
 
-  /** Any bytes give outcomes, the same on every replica; none throws. */
   @ParameterizedTest
   @ValueSource(longs = {11, 12, 13})
-  void anyBytesAreDecided(long seed) throws IOException {
+  void arbitraryBytesAreDecidedDeterministically(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"));
         EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
@@ -127,7 +126,7 @@ class Invariant03ReplayIT {
         byte[] proposal = f.encrypt(0, "r" + i, StoreFixture.write("a", "{}"));
         int flips = 1 + random.nextInt(3);
         for (int n = 0; n < flips; n++) {
-          // Only the front half: envelope, ids, kinds; a flipped ciphertext bit is a well-formed ciphertext.
+          // Corrupt only the envelope, IDs and kinds: a ciphertext with a flipped bit is still well-formed.
           proposal[random.nextInt(20)] ^= (byte) (1 << random.nextInt(8));
         }
         if (random.nextInt(4) == 0) {

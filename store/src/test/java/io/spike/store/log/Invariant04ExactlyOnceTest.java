@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A request takes effect once, whatever way and however often its proposal reaches the log. */
+/** A request takes effect once, however often and by whichever route its proposal reaches the log. */
 class Invariant04ExactlyOnceTest {
 
   private static final long MINUTE = 60L * 1_000_000_000;
@@ -26,11 +26,11 @@ class Invariant04ExactlyOnceTest {
   Path directory;
 
   @Test
-  void aRepeatedRequestGetsTheFirstOutcomeAndChangesNothing() {
+  void retryReturnsOriginalOutcome() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Outcome.Accepted first = f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
       LogPosition after = f.store.state().position();
-      // Encrypted again, as another node would after a lost answer: other salt, other nonce, same wish.
+      // Encrypted again, as another node would after a lost response: same mutation, new salt and nonce.
       Outcome.Accepted second = f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
       assertThat(second).isEqualTo(
           new Outcome.Accepted(first.clusterEpoch(), first.sequence(), first.logTime(), first.versions(), true));
@@ -39,7 +39,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void twoCopiesInOneBatchCountOnce() {
+  void duplicateInOneBatchAppliesOnce() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] proposal = f.encrypt(0, "r", write("a", "{}"));
       List<Outcome> outcomes = f.apply(proposal, proposal);
@@ -49,7 +49,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void aUsedIdWithAnotherWishIsRefused() {
+  void reusedIdWithDifferentMutationIsRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
       for (Mutation other : List.of(write("a", "{\"k\":\"w\"}"), write("b", "{\"k\":\"v\"}"),
@@ -59,9 +59,9 @@ class Invariant04ExactlyOnceTest {
     }
   }
 
-  /** ADR-0015: nobody can use up the ids of another. */
+  /** ADR-0015: a caller cannot use up another caller's IDs. */
   @Test
-  void theSameIdOfAnotherCallerIsAnotherRequest() {
+  void requestIdsAreScopedToCaller() {
     Caller bob = new Caller("spiffe://spike.ist/workload/bob", "policy p version 1", "127.0.0.1");
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Outcome.Accepted first = f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
@@ -77,7 +77,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void aRefusedRequestIsDecidedAnew() {
+  void rejectedRequestCanBeRetried() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Mutation delete = Mutation.of("a", new SecretCommand.DeleteVersions(List.of()));
       assertThat(refusal(f.apply(f.encrypt(0, "r", delete)).getFirst())).isEqualTo(new Refusal.SecretUnknown());
@@ -87,7 +87,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void theWindowSurvivesReopeningAndTakingOverACheckpoint() throws IOException {
+  void deduplicationSurvivesCheckpointInstall() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         EventStore other = EventStore.open(directory.resolve("b"))) {
       byte[] proposal = f.encrypt(0, "r", write("a", "{}"));
@@ -101,7 +101,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void nothingOlderThanItsExpiryLandsAndTheWindowIsLongerThanThat() {
+  void expiredAndFutureProposalsAreRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] late = f.encrypt(0, "late", write("a", "{}"));
       f.clock += 5 * MINUTE + 1;
@@ -114,7 +114,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void aWriteAfterTenIdleMinutesIsTaken() {
+  void writeAfterTenIdleMinutesIsAccepted() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
       f.clock += 10 * MINUTE;
@@ -123,7 +123,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void recordsGoWithTheirFingerprintsAfterTwentyMinutesAtMostSixtyFourPerEntry() {
+  void requestRecordsExpireInBatchesOf64() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.store.state().sequence() + 1;
       for (int i = 0; i < 100; i++) {
@@ -137,13 +137,13 @@ class Invariant04ExactlyOnceTest {
       f.accept(f.encrypt(0, "two", write("a", "{}")));
       assertThat(f.store.log().payload(first + 99, Part.REQUEST)).isEmpty();
       assertThat(f.store.log().payload(first + 100, Part.REQUEST)).isPresent();
-      // A forgotten id is free again: nothing that used it before can still land.
+      // An expired ID can be reused, because no earlier proposal with it is still valid.
       assertThat(f.accept(f.encrypt(0, "old-0", write("other", "{}"))).repeated()).isFalse();
     }
   }
 
   @Test
-  void aRefusedProposalTakesNoRecordWithIt() {
+  void rejectedProposalExpiresNoRecords() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.store.state().sequence() + 1;
       f.accept(f.encrypt(0, "old", write("s", "{}")));
@@ -158,7 +158,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void logTimeNeverFallsAndIsUniqueToEachEntry() {
+  void logTimeIsStrictlyIncreasing() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
       long before = f.store.state().logTime();

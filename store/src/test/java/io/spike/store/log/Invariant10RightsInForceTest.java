@@ -36,8 +36,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What rights change by so far: policies, a tenant that begins, the system tenant included, and the end of initialization. */
-@DisplayName("Invariant 10: a write is judged by the rights in force where it lands")
+/**
+ * Permissions change with policies, the creation of a tenant (including the system tenant), and the end of
+ * initialization.
+ */
+@DisplayName("Invariant 10: a write is authorized by the permissions in effect at its log position")
 class Invariant10RightsInForceTest {
 
   private static final long FIVE_MINUTES = 5L * 60 * 1_000_000_000;
@@ -55,7 +58,7 @@ class Invariant10RightsInForceTest {
   }
 
   @Test
-  void aWriteJudgedBeforeItsTenantsRightsChangedIsRefusedAndChangesNothing() {
+  void staleTenantAuthorizationIsRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       LogState before = f.store.state();
       int pepsi = f.createTenant("pepsi");
@@ -73,7 +76,7 @@ class Invariant10RightsInForceTest {
   }
 
   @Test
-  void aWriteJudgedByOlderRightsOfTheSystemTenantIsRefusedInEveryTenant() {
+  void staleSystemAuthorizationIsRejectedInEveryTenant() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       LogState now = f.store.state();
@@ -89,9 +92,9 @@ class Invariant10RightsInForceTest {
     }
   }
 
-  /** The change of rights and the write behind it arrive at a sealed node in one Raft entry. */
+  /** The permission change and the writes around it reach a sealed node in one Raft entry. */
   @Test
-  void withinOneBatchTheWriteBehindTheChangeIsRefusedAndTheOneBeforeItIsDecidedOnTheOldRights() throws IOException {
+  void permissionChangeAppliesMidBatch() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         EventStore sealed = EventStore.open(directory.resolve("b"))) {
       for (StoreFixture.Applied applied : f.raftLog) {
@@ -112,16 +115,16 @@ class Invariant10RightsInForceTest {
       assertThat(outcomes.get(1)).isInstanceOf(Outcome.Accepted.class);
       assertThat(outcomes.get(2)).isInstanceOf(Outcome.Accepted.class);
       assertThat(refusal(outcomes.get(3))).isEqualTo(new Refusal.StaleAuthorization());
-      assertThat(outcomes.get(4)).as("encrypted on a node that numbered the creation one lower: older rights")
+      assertThat(outcomes.get(4)).as("encrypted on a node where the creation had a lower sequence, so its authorization is stale")
           .isInstanceOfSatisfying(Outcome.Refused.class,
               refused -> assertThat(refused.refusal()).isEqualTo(new Refusal.StaleAuthorization()));
       assertThat(sealed.state().sequence()).isEqualTo(before.sequence() + 2);
     }
   }
 
-  /** Whoever repeats a request learns what became of it, also when its rights are gone: nothing is written again. */
+  /** A retry writes nothing, so it gets its outcome even if the caller's permissions have changed. */
   @Test
-  void aRepeatedRequestGetsItsFirstOutcomeWhateverRightsItNames() {
+  void retryReturnsOriginalOutcomeDespiteStaleAuthorization() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       LogState before = f.store.state();
       int pepsi = f.createTenant("pepsi");
@@ -133,7 +136,7 @@ class Invariant10RightsInForceTest {
   }
 
   @Test
-  void untilTheKeepersHoldTheirShardsNothingButControlEntriesIsTaken() {
+  void writesAreRejectedUntilShardsAreDistributed() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       f.accept(f.initializeProposal());
       f.unseal(f.store);
@@ -144,9 +147,9 @@ class Invariant10RightsInForceTest {
     }
   }
 
-  /** The sequences move with what changes rights, and with nothing else: a busy tenant costs no write a second attempt. */
+  /** Otherwise a busy tenant would force writes to retry. */
   @Test
-  void onlyWhatChangesRightsMovesTheAuthorizationSequences() {
+  void onlyPermissionChangesAdvanceAuthorizationSequence() {
     Random random = new Random(10);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Map<Integer, Long> expected = new HashMap<>(Map.of(0, 1L));
@@ -205,9 +208,9 @@ class Invariant10RightsInForceTest {
     }
   }
 
-  /** Rows can be read before the view that holds them is there. */
+  /** Rows become readable before the view that contains them is published. */
   @Test
-  void whoReadsBetweenTheBatchAndItsViewLearnsThatHisRightsAreNotThoseOfWhatHeRead() {
+  void readBetweenBatchAndViewDetectsStalePermissions() {
     AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
@@ -217,18 +220,18 @@ class Invariant10RightsInForceTest {
         if (step == DiskStep.AFTER_BATCH) {
           LogState view = f.store.state();
           seen.add("row " + f.store.log().entry(before.sequence() + 1).isPresent() + ", view "
-              + (view.sequence() > before.sequence()) + ", rights " + f.store.policies().isUnchangedSince(view));
+              + (view.sequence() > before.sequence()) + ", permissions " + f.store.policies().isUnchangedSince(view));
         }
       });
       f.createTenant("pepsi");
       watch.set(DiskWatch.NONE);
-      assertThat(seen).containsExactly("row true, view false, rights false");
+      assertThat(seen).containsExactly("row true, view false, permissions false");
       assertThat(f.store.policies().isUnchangedSince(before)).isFalse();
       assertThat(f.store.policies().isUnchangedSince(f.store.state())).isTrue();
 
       LogState created = f.store.state();
       f.put(0, "a", "{}");
-      assertThat(f.store.policies().isUnchangedSince(created)).as("a write changes no rights").isTrue();
+      assertThat(f.store.policies().isUnchangedSince(created)).as("a write changes no permissions").isTrue();
     }
   }
 
@@ -238,7 +241,7 @@ class Invariant10RightsInForceTest {
   }
 
   @Test
-  void aWriteOfOneWhosePolicyWasRevokedMeanwhileIsRefusedInTheSameBatchToo() {
+  void revocationRejectsLaterWriteInSameBatch() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       String alice = "spiffe://spike.ist/alice";
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
@@ -252,25 +255,25 @@ class Invariant10RightsInForceTest {
     }
   }
 
-  /** Whoever finds old rights on the new view, or new ones on the old view, is told so. */
+  /** A reader must be able to detect old permissions on the new view, and new permissions on the old view. */
   @Test
-  void policiesChangeBeforeTheViewMovesAndNotBeforeItIsKnownToMove() {
+  void viewIsInvalidatedBeforePoliciesChange() {
     AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
-      watch.set(step -> seen.add(f.store.policies().of(0).size() + " policies, rights " + f.store.policies().isUnchangedSince(before)));
+      watch.set(step -> seen.add(f.store.policies().of(0).size() + " policies, permissions " + f.store.policies().isUnchangedSince(before)));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       watch.set(DiskWatch.NONE);
-      assertThat(seen).isNotEmpty().allMatch("0 policies, rights false"::equals);
+      assertThat(seen).isNotEmpty().allMatch("0 policies, permissions false"::equals);
       assertThat(f.store.policies().of(0).size()).isEqualTo(1);
       assertThat(f.store.policies().isUnchangedSince(f.store.state())).isTrue();
     }
   }
 
-  /** What decides on a path are the system tenant's rights and those of the tenant that it is in. */
+  /** A path is governed by the policies of the system tenant and of its own tenant. */
   @Test
-  void aChangeOfOneTenantsRightsIsNoneOfAnothers() {
+  void permissionChangeDoesNotAffectOtherTenants() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       f.createTenant("coke");
@@ -282,11 +285,11 @@ class Invariant10RightsInForceTest {
       assertThat(f.store.policies().isUnchangedSince(before, "tenants/pepsi/a")).isFalse();
 
       f.createTenant("new");
-      assertThat(f.store.policies().isUnchangedSince(before, "tenants/new/a")).as("it was judged where nobody had rights")
+      assertThat(f.store.policies().isUnchangedSince(before, "tenants/new/a")).as("authorized before the tenant existed")
           .isFalse();
       LogState then = f.store.state();
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.policies().isUnchangedSince(then, "tenants/coke/a")).as("the system tenant's count everywhere").isFalse();
+      assertThat(f.store.policies().isUnchangedSince(then, "tenants/coke/a")).as("system policies apply to every tenant").isFalse();
       f.store.unsealing().seal();
       assertThat(f.store.policies().isUnchangedSince(before, "tenants/coke/a")).isFalse();
     }

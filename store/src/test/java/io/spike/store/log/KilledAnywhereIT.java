@@ -30,14 +30,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A replica is killed at every point where it changes its files, {@link DiskStep}. What is left is opened again and gets
- * the rest of the Raft log, as a restarted node does: from the newest snapshot on, since the log before that may be gone.
+ * Kills a replica at every {@link DiskStep}, where it changes its files. Each crash image is reopened and receives the
+ * rest of the Raft log, starting from the latest snapshot, as a restarted node does.
  */
 @DisplayName("Invariant 4: an acknowledged write is never lost and never applied twice, wherever the store is killed")
 @Tag("faults")
 class KilledAnywhereIT {
 
-  /** Images of each step: opening one takes a tenth of a second. */
+  /** Crash images per step. Opening one takes about 100 ms. */
   private static final int IMAGES = Integer.getInteger("spike.kill.images", 3);
   private static final int ENTRIES = 120;
   private static final long MINUTE = 60L * 1_000_000_000;
@@ -45,12 +45,12 @@ class KilledAnywhereIT {
   @TempDir
   Path directory;
 
-  /** What was left of a kill, and the last Raft index that the store was given before. */
+  /** A crash image, and the last Raft index that the store had received. */
   private record Killed(DiskStep step, Path image, long given) {}
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2})
-  void whatIsLeftAndTheRaftLogGiveTheStateOfOneThatWasNotKilled(long seed) throws IOException {
+  void everyCrashImageRecoversToLiveState(long seed) throws IOException {
     Map<Long, byte[]> roots = new HashMap<>(Map.of(-1L, LogState.EMPTY.root()));
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
         Victim victim = new Victim(directory.resolve("node"), directory.resolve("images"), new Random(seed))) {
@@ -90,7 +90,7 @@ class KilledAnywhereIT {
     return proposals.toArray(byte[][]::new);
   }
 
-  /** As a node starts: a snapshot that is ahead of the store replaces it, then the Raft log goes on. */
+  /** Starts as a node does: a snapshot that is ahead of the store replaces it, then the Raft log is applied. */
   private static void revive(Killed killed, StoreFixture live, Map<Long, byte[]> roots) throws IOException {
     String what = "killed " + killed.step + " in " + killed.image;
     List<Path> snapshots = Victim.snapshots(killed.image);
@@ -139,10 +139,10 @@ class KilledAnywhereIT {
     }
   }
 
-  /** A sealed replica with snapshots that is killed again and again, without noticing. */
+  /** A sealed replica with snapshots that saves crash images while it keeps running. */
   private static final class Victim implements AutoCloseable {
 
-    /** Until its successor is in place the store is the old one, or none. */
+    /** At these steps the store may still be behind the latest snapshot. */
     static final List<DiskStep> BEFORE_A_SNAPSHOT_IS_TAKEN_OVER = List.of(DiskStep.SUCCESSOR_READY,
         DiskStep.BEFORE_FLUSH, DiskStep.AFTER_FLUSH);
 
@@ -165,7 +165,7 @@ class KilledAnywhereIT {
       return EventStore.open(home.resolve("store"), this::at);
     }
 
-    /** The first of each kind, and then some by chance. */
+    /** Saves the first occurrence of each step, and a random sample of later ones. */
     private void at(DiskStep step) throws IOException {
       int before = seen.merge(step, 1, Integer::sum) - 1;
       long taken = killed.stream().filter(k -> k.step == step).count();
@@ -176,7 +176,7 @@ class KilledAnywhereIT {
       }
     }
 
-    /** Applies the Raft log, in the midst of all that a node does with its files. */
+    /** Applies the Raft log, interleaved with snapshots, compactions, restarts and installs. */
     void live(StoreFixture source) throws IOException {
       int next = 0;
       while (next < source.raftLog.size()) {
@@ -213,7 +213,7 @@ class KilledAnywhereIT {
       }
     }
 
-    /** It missed some entries and gets a snapshot of a node that did not. */
+    /** Skips some entries and installs a snapshot from a peer that has them. */
     private int install(StoreFixture source, int next) throws IOException {
       int to = Math.min(source.raftLog.size(), next + 1 + random.nextInt(6));
       Path other = home.resolveSibling("peer-" + to);

@@ -16,7 +16,7 @@ class NewRequestsTest {
 
   private NewRequests requests = new NewRequests(0, RECORDS, FILTERS);
 
-  /** The request of an entry, as good as random and always the same. */
+  /** A deterministic pseudo-random request key for an entry. */
   private static byte[] key(long sequence) {
     SplittableRandom random = new SplittableRandom(sequence);
     return Keys.request(1, new Blinded(1, 2), new Blinded(random.nextLong(), random.nextLong()));
@@ -32,14 +32,14 @@ class NewRequestsTest {
   }
 
   @Test
-  void whatIsInTheWindowIsNeverNewAndNearlyAllElseIs() {
+  void filterHasNoFalseNegativesAndFewFalsePositives() {
     write(1, FILTERS * RECORDS, 0);
     assertThat(newOnes(1, FILTERS * RECORDS, 0)).isZero();
     assertThat(newOnes(100_001, 110_000, 0)).isGreaterThan(9_500);
   }
 
   @Test
-  void whatAnOpenedStoreHoldsAlreadyIsNotNewUntilAllOfItIsGone() {
+  void nothingIsNewUntilPreexistingRecordsExpire() {
     requests = new NewRequests(50, RECORDS, FILTERS);
     write(51, 60, 0);
     assertThat(newOnes(1, 60, 0)).isZero();
@@ -48,7 +48,7 @@ class NewRequestsTest {
   }
 
   @Test
-  void moreThanTheFiltersHoldIsLookedUpUntilTheWindowHasPassedIt() {
+  void overflowForcesLookupsUntilRecordsExpire() {
     write(1, FILTERS * RECORDS + 1, 0);
     assertThat(newOnes(1, FILTERS * RECORDS + 1, 0)).isZero();
     assertThat(newOnes(100_001, 100_100, 0)).isZero();
@@ -57,7 +57,7 @@ class NewRequestsTest {
   }
 
   @Test
-  void filtersGoWithWhatTheWindowRemoves() {
+  void filtersExpireWithTheirRecords() {
     write(1, FILTERS * RECORDS, 0);
     write(FILTERS * RECORDS + 1, FILTERS * RECORDS + 1, FILTERS * RECORDS);
     assertThat(newOnes(1, FILTERS * RECORDS, FILTERS * RECORDS)).isGreaterThan(FILTERS * RECORDS - 10);

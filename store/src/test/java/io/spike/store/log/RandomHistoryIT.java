@@ -33,9 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random commands of several tenants, on a live store and on a sealed replica that gets the same proposals in other batches
- * and is restarted and exchanged for a snapshot at random. Seeds and commands are set by {@code spike.property.seeds} (comma
- * separated) and {@code spike.property.commands}; a failure names its seed.
+ * Applies random commands of several tenants to a live store, and in other batches to a sealed replica that is randomly
+ * restarted or replaced by a snapshot. Set the seeds with {@code spike.property.seeds} (comma-separated) and the number
+ * of commands with {@code spike.property.commands}. A failure names its seed.
  */
 @Tag("faults")
 class RandomHistoryIT {
@@ -58,7 +58,7 @@ class RandomHistoryIT {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void liveStateRestartedReplicaAndBothReplaysAgree(long seed) throws IOException {
+  void liveStoreReplicaAndReplayAgree(long seed) throws IOException {
     Random random = new Random(seed);
     Map<String, String> written = new HashMap<>();
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
@@ -169,7 +169,10 @@ class RandomHistoryIT {
         + policy.created() + " " + policy.updated() + " " + policy.text().spiffeIdPattern()).toList();
   }
 
-  /** Numbers have no gaps, and what goes out of a secret are its lowest: whatever was acknowledged is there or was dropped. */
+  /**
+   * Version numbers have no gaps and only the lowest are dropped, so each acknowledged version exists or is below the
+   * oldest.
+   */
   private static void nothingVanished(EventStore store, int tenant, Map<String, String> written) {
     for (String key : written.keySet()) {
       String[] parts = key.split(" ", -1);
@@ -183,7 +186,7 @@ class RandomHistoryIT {
     }
   }
 
-  /** Every live version has the value that was acknowledged, whatever came in between. */
+  /** Every version that was not destroyed has its acknowledged value. */
   private static void readable(EventStore store, int tenant, Map<String, String> written) {
     for (int i = 0; i < PATHS; i++) {
       String path = "p" + i;
@@ -199,7 +202,7 @@ class RandomHistoryIT {
     }
   }
 
-  /** A sealed replica that lives a hard life. */
+  /** A sealed replica that is randomly restarted or replaced by a snapshot. */
   private static final class Mirror implements AutoCloseable {
 
     private final Path directory;
@@ -219,7 +222,7 @@ class RandomHistoryIT {
       return directory.resolve("mirror-" + copies);
     }
 
-    /** Applies what is new, in batches of any size: some of the live ones split, never joined, as their stamps differ. */
+    /** Applies new entries in random batches. Batches are split but never merged, because their timestamps differ. */
     void catchUp(StoreFixture live) throws IOException {
       for (; applied < live.raftLog.size(); applied++) {
         Batch batch = Batch.parseFrom(live.raftLog.get(applied).batch());

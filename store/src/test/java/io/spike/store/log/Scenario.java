@@ -44,10 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Given what was accepted, when a command comes, then these facts or this refusal: decide and evolve as they are, on maps
- * instead of files, without a key, a clock or a thread.
- */
+/** A given-when-then fixture that runs the real deciders on in-memory maps, without keys, a clock or threads. */
 final class Scenario {
 
   static final Blinded ALICE = new Blinded(1, 1);
@@ -70,23 +67,23 @@ final class Scenario {
   private Outcome last = new Outcome.Refused(new Refusal.Malformed(), 0, 0);
   private List<Applied> applied = List.of();
 
-  /** A log with nothing in it. */
+  /** An empty log. */
   static Scenario empty() {
     return new Scenario();
   }
 
-  /** A log whose cluster is initialized and whose Keepers have their shards: two entries. */
+  /** An initialized log with distributed shards (two entries), followed by {@code history}. */
   static Scenario given(Command... history) {
     return empty().and(initialize(), new ClusterEvent.ShardsDistributed(1)).and(history);
   }
 
-  /** By a version that knows feature levels up to this one alone. */
+  /** Simulates a version that supports feature levels only up to this one. */
   Scenario knowing(int level) {
     newest = level;
     return this;
   }
 
-  /** More that was accepted. */
+  /** Applies further commands, which must be accepted. */
   Scenario and(Command... history) {
     for (Command command : history) {
       when(command);
@@ -95,28 +92,26 @@ final class Scenario {
     return this;
   }
 
-  /** Time passes. */
+  /** Advances the clock. */
   Scenario later(long nanos) {
     clock += nanos;
     return this;
   }
 
-  /** A command of the system tenant comes, alone, under a request id of its own. */
+  /** Proposes one command in the system tenant, under a new request ID. */
   Scenario when(Command command) {
     return propose(proposal(List.of(command)));
   }
 
-  /** Commands come that are all taken or none. */
+  /** Proposes the commands as one atomic proposal. */
   Scenario whenAll(Command... commands) {
     return propose(proposal(List.of(commands)));
   }
 
-  /** A proposal as it is. */
   Scenario propose(Proposal proposal) {
     return propose(proposal.encode());
   }
 
-  /** Bytes as they are. */
   Scenario propose(byte[] proposal) {
     window.begin();
     Transaction batch = new Transaction((family, key) -> rows(family).get(key),
@@ -137,7 +132,7 @@ final class Scenario {
     return this;
   }
 
-  /** Then it was taken, with these facts. */
+  /** Asserts that the last proposal was accepted with these events. */
   Scenario then(Event... events) {
     assertThat(last).isInstanceOf(Outcome.Accepted.class);
     assertThat(applied).extracting(a -> a.entry().event()).usingRecursiveFieldByFieldElementComparator()
@@ -145,7 +140,7 @@ final class Scenario {
     return this;
   }
 
-  /** Then it was refused, and nothing changed. */
+  /** Asserts that the last proposal was rejected and applied nothing. */
   Scenario thenRefused(Refusal refusal) {
     assertThat(last).isInstanceOfSatisfying(Outcome.Refused.class,
         refused -> assertThat(refused.refusal()).isEqualTo(refusal));
@@ -165,7 +160,7 @@ final class Scenario {
     return last;
   }
 
-  /** What {@link #when} proposes, for a test to change one thing of. */
+  /** Builds the proposal that {@link #when} would send, so that a test can modify it. */
   Proposal proposal(List<Command> commands) {
     boolean control = commands.getFirst().kind().control();
     Tenant system = state.tenants().get(0);
@@ -233,7 +228,7 @@ final class Scenario {
     };
   }
 
-  /** Encrypted under a key that nobody has: decide must not need it. */
+  /** A part that no key can decrypt, because deciders must not need its content. */
   private static EncryptedPart opaque(Part part) {
     int size = 64;
     byte[] stored = ByteBuffer.allocate(1 + 4 + 12 + size + 16).put((byte) Payload.AES_256_GCM).putInt(1).array();

@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** Decide and evolve, subject by subject; the rules for versions of secrets are in SecretDeciderTest. */
+/** Decider tests by subject. SecretDeciderTest covers the rules for secret versions. */
 class ScenariosTest {
 
   private static final SecretCommand WRITE = new SecretCommand.WriteSecret(OptionalLong.empty(), 10);
@@ -56,7 +56,7 @@ class ScenariosTest {
   }
 
   @Test
-  void anIssuerIsWrittenOnlyOnTopOfItsNewestEntryAndDeletedOnlyOnce() {
+  void issuerWriteChecksRevisionAndDeleteAppliesOnce() {
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3),
         new ClusterEvent.FeatureLevelRaised(4))
         .when(new IssuerCommand.DeleteIssuer()).thenRefused(new Refusal.VersionConflict(0))
@@ -68,10 +68,10 @@ class ScenariosTest {
         .when(new IssuerCommand.WriteIssuer(7)).then(new IssuerEvent.IssuerWritten());
   }
 
-  // ---- notes
+  // ---- metadata
 
   @Test
-  void aNoteIsWrittenOnTopOfWhatItsWriterSawAndOfNothingElse() {
+  void metadataWriteRequiresCurrentRevision() {
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3))
         .when(new MetadataCommand.WriteNote(1)).thenRefused(new Refusal.VersionConflict(0))
         .when(new MetadataCommand.WriteNote(0)).then(new MetadataEvent.NoteWritten())
@@ -79,7 +79,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aWriteThatExpectsTheHighestVersionCountsHiddenOnesToo() {
+  void ifNewestCountsDeletedVersions() {
     Command second = new SecretCommand.IfNewest(1, WRITE);
     given(WRITE, new SecretCommand.DeleteVersions(List.of(1L))).when(new SecretCommand.IfNewest(0, WRITE))
         .thenRefused(new Refusal.VersionConflict(1)).when(second).then(WRITTEN).when(second)
@@ -87,7 +87,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aWriteCanChangeHowManyVersionsASecretKeeps() {
+  void writeCanChangeMaxVersions() {
     given(WRITE, WRITE, WRITE).when(new SecretCommand.WriteKeeping(2))
         .then(new SecretEvent.SecretWritten(2, List.of(1L, 2L)))
         .when(WRITE).then(new SecretEvent.SecretWritten(2, List.of(3L)));
@@ -96,33 +96,33 @@ class ScenariosTest {
   // ---- cluster
 
   @Test
-  void nothingIsTakenBeforeTheClusterIsInitialized() {
+  void uninitializedClusterRejectsCommands() {
     Scenario.empty().when(WRITE).thenRefused(new Refusal.NotReady())
         .when(new ClusterEvent.ShardsDistributed(1)).thenRefused(new Refusal.NotReady())
         .when(new NodeEvent.NodeErased("nexus-1", 1)).thenRefused(new Refusal.NotReady());
   }
 
   @Test
-  void onlyControlEntriesAreTakenUntilAllKeepersHoldTheirShard() {
+  void writesAreRejectedUntilShardsAreDistributed() {
     Scenario.empty().and(Scenario.initialize()).when(WRITE).thenRefused(new Refusal.NotReady())
         .when(new ClusterEvent.ShardsDistributed(1)).then(new ClusterEvent.ShardsDistributed(1))
         .when(WRITE).then(WRITTEN);
   }
 
   @Test
-  void theFirstInitializeWins() {
+  void secondInitializeIsRejected() {
     given().when(Scenario.initialize()).thenRefused(new Refusal.AlreadyInitialized());
   }
 
   @Test
-  void shardsAreDistributedOnceAndOfTheCurrentDealAlone() {
+  void shardsAreDistributedOnceForCurrentEpoch() {
     given().when(new ClusterEvent.ShardsDistributed(1)).thenRefused(new Refusal.AlreadyInitialized());
     Scenario.empty().and(Scenario.initialize()).when(new ClusterEvent.ShardsDistributed(2))
         .thenRefused(new Refusal.StaleEpoch());
   }
 
   @Test
-  void behindASealNothingButControlEntriesIsTakenUntilSomebodyUnseals() {
+  void sealedClusterAcceptsOnlyControlEntries() {
     given(WRITE).when(new ClusterEvent.Unsealed(KeySource.KEEPERS)).thenRefused(new Refusal.NothingNew())
         .when(new ClusterEvent.Sealed()).then(new ClusterEvent.Sealed())
         .when(new ClusterEvent.Sealed()).thenRefused(new Refusal.NothingNew())
@@ -134,7 +134,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aSealedClusterIsOpenedByARestoreTooWhichIsRecordedWhateverTheSeal() {
+  void recoveryUnsealIsAlwaysRecorded() {
     Command restore = new ClusterEvent.Unsealed(KeySource.RECOVERY_SHARDS);
     Scenario scenario = given(new ClusterEvent.Sealed()).when(restore)
         .then(new ClusterEvent.Unsealed(KeySource.RECOVERY_SHARDS))
@@ -144,12 +144,12 @@ class ScenariosTest {
   }
 
   @Test
-  void aClusterWhoseKeepersHoldNoShardsYetIsNotSealed() {
+  void sealIsRejectedUntilShardsAreDistributed() {
     Scenario.empty().and(Scenario.initialize()).when(new ClusterEvent.Sealed()).thenRefused(new Refusal.NotReady());
   }
 
   @Test
-  void sealingAndUnsealingChangeTheRightsOfAllTenants() {
+  void sealAndUnsealInvalidateAuthorization() {
     Scenario scenario = given();
     Proposal authorizedBefore = scenario.proposal(List.of(WRITE));
     scenario.and(new ClusterEvent.Sealed(), new ClusterEvent.Unsealed(KeySource.KEEPERS)).propose(authorizedBefore)
@@ -158,7 +158,7 @@ class ScenariosTest {
   }
 
   @Test
-  void recoveryShardsAreOfTheCurrentDealAndTheStateRemembersForWhichTheyWereGiven() {
+  void recoveryShardsAreRecordedForCurrentEpoch() {
     Scenario scenario = given().when(new ClusterEvent.RecoveryShardsGiven(2)).thenRefused(new Refusal.StaleEpoch());
     assertThat(scenario.state().cluster()).extracting(Cluster::recoverable).isEqualTo(0);
     scenario.when(new ClusterEvent.RecoveryShardsGiven(1)).then(new ClusterEvent.RecoveryShardsGiven(1))
@@ -166,10 +166,10 @@ class ScenariosTest {
     assertThat(scenario.state().cluster()).extracting(Cluster::recoverable).isEqualTo(1);
   }
 
-  // ---- the log itself
+  // ---- state roots
 
   @Test
-  void theStateRootIsThatOfTheStateAndDueOnceASecondWhenSomethingCame() {
+  void stateRootNeedsIntervalAndNewEntry() {
     Command record = new LogCommand.RecordStateRoot(Optional.empty());
     Scenario scenario = given();
     Event root = new LogEvent.StateRootRecorded(2, scenario.state().root(), Optional.empty());
@@ -183,7 +183,7 @@ class ScenariosTest {
   // ---- feature level
 
   @Test
-  void theFeatureLevelRisesByOneAndNeverFalls() {
+  void featureLevelRisesOnlyByOne() {
     given().when(new ClusterEvent.FeatureLevelRaised(3)).thenRefused(new Refusal.NothingNew())
         .when(new ClusterEvent.FeatureLevelRaised(1)).thenRefused(new Refusal.NothingNew())
         .when(new ClusterEvent.FeatureLevelRaised(2)).then(new ClusterEvent.FeatureLevelRaised(2))
@@ -191,7 +191,7 @@ class ScenariosTest {
   }
 
   @Test
-  void whatAnOlderVersionCannotReadIsRefusedUntilTheLevelIsReached() {
+  void newEntryKindRequiresItsFeatureLevel() {
     Command named = new AuditEvent.AccessDenied("nexus-2", 1, 5, 6);
     given().when(named).thenRefused(new Refusal.Malformed())
         .when(new AuditEvent.AccessDenied("", 1, 5, 6)).then(new AuditEvent.AccessDenied("", 1, 5, 6))
@@ -201,7 +201,7 @@ class ScenariosTest {
   }
 
   @Test
-  void versionsOfDifferentAgeDecideAlikeUntilTheOlderOneMustStop() {
+  void mixedVersionsDecideIdenticallyUntilLevelRises() {
     Scenario older = given().knowing(1);
     Scenario newer = given().knowing(2);
     for (Command command : List.of(WRITE, new AuditEvent.AccessDenied("nexus-2", 1, 5, 6),
@@ -210,14 +210,14 @@ class ScenariosTest {
       newer.when(command);
       assertThat(older.outcome()).usingRecursiveComparison().isEqualTo(newer.outcome());
     }
-    // The salt of a request's fingerprint is random, so the roots differ; what was decided does not.
+    // The roots differ because a request fingerprint has a random salt, but the decisions are the same.
     assertThat(older.state().sequence()).isEqualTo(newer.state().sequence());
     newer.when(new ClusterEvent.FeatureLevelRaised(2)).then(new ClusterEvent.FeatureLevelRaised(2));
     assertThatThrownBy(() -> older.when(new ClusterEvent.FeatureLevelRaised(2))).isInstanceOf(NewerLogException.class)
         .hasMessage("the log was raised to feature level 2, but this version supports only up to 1; upgrade this node");
   }
 
-  // ---- what nodes answered
+  // ---- access records
 
   private static AuditEvent.AccessRecorded answers(String node, long start, long first, long last) {
     return new AuditEvent.AccessRecorded(node, start, first, last, new byte[32]);
@@ -228,7 +228,7 @@ class ScenariosTest {
   }
 
   @Test
-  void answersAreRecordedOnceInTheirOrderAndAGapStays() {
+  void accessRecordsAreOrderedAndGapsStayUnfilled() {
     given().when(answers("n", 5, 1, 3)).then(recorded("n", 5, 1, 3))
         .when(answers("n", 5, 1, 3)).thenRefused(new Refusal.NothingNew())
         .when(answers("n", 5, 3, 9)).thenRefused(new Refusal.NothingNew())
@@ -239,18 +239,18 @@ class ScenariosTest {
   }
 
   @Test
-  void aLaterStartCountsAnewAndEndsTheOneBefore() {
+  void nodeRestartBeginsNewRecordSequence() {
     given(answers("n", 5, 1, 3)).when(answers("n", 6, 1, 1)).then(recorded("n", 6, 1, 1))
         .when(answers("n", 5, 4, 4)).thenRefused(new Refusal.NothingNew());
   }
 
   @Test
-  void answersAreRecordedBehindASealToo() {
+  void accessRecordsAreAcceptedWhileSealed() {
     given(new ClusterEvent.Sealed()).when(answers("n", 5, 1, 3)).then(recorded("n", 5, 1, 3));
   }
 
   @Test
-  void answersThatAreNoneAreRefused() {
+  void malformedAccessRecordsAreRejected() {
     for (AuditEvent.AccessRecorded wrong : List.of(answers("n", 0, 1, 1), answers("n", 1, 0, 1), answers("n", 1, 2, 1),
         answers("", 1, 1, 1), new AuditEvent.AccessRecorded("n", 1, 1, 1, new byte[31]))) {
       given().when(wrong).thenRefused(new Refusal.Malformed());
@@ -258,7 +258,7 @@ class ScenariosTest {
   }
 
   @Test
-  void recordsGoOnceTheyAreOlderThanTheirTenantKeepsThemAndTheirEntriesStay() {
+  void recordsAreRemovableOnlyAfterRetention() {
     AuditEvent answers = new AuditEvent.RecordsRemoved(Records.ANSWERS, List.of(5L));
     AuditEvent denials = new AuditEvent.RecordsRemoved(Records.DENIALS, List.of(6L));
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3), answers("n", 5, 1, 3),
@@ -275,7 +275,7 @@ class ScenariosTest {
   // ---- policy
 
   @Test
-  void aPolicyIsCreatedReplacedDeletedAndCreatedAnewAndItsVersionsGoOn() {
+  void policyVersionsContinueAfterRecreation() {
     Command write = new PolicyCommand.WritePolicy(OptionalLong.empty());
     Command delete = new PolicyCommand.DeletePolicy(OptionalLong.empty());
     given().when(delete).thenRefused(new Refusal.PolicyUnknown())
@@ -288,7 +288,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aPolicyIsChangedOnlyFromTheVersionThatTheWriterSaw() {
+  void policyChangeChecksExpectedVersion() {
     given().when(new PolicyCommand.WritePolicy(OptionalLong.of(1))).thenRefused(new Refusal.VersionConflict(0))
         .when(new PolicyCommand.WritePolicy(OptionalLong.of(0))).then(new PolicyEvent.PolicyWritten())
         .when(new PolicyCommand.WritePolicy(OptionalLong.of(0))).thenRefused(new Refusal.VersionConflict(1))
@@ -299,7 +299,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aChangeOfAPolicyChangesTheRightsOfItsTenantAndARefusedOneDoesNot() {
+  void onlyAcceptedPolicyChangeInvalidatesAuthorization() {
     Scenario scenario = given(new PolicyCommand.WritePolicy(OptionalLong.empty()));
     assertThat(scenario.state().authorization(0)).isEqualTo(3);
     Proposal authorizedBefore = scenario.proposal(List.of(WRITE));
@@ -314,7 +314,7 @@ class ScenariosTest {
   // ---- tenant
 
   @Test
-  void oneEntryUsesUpNoNumbersOnceEveryNodeKnowsThatRule() {
+  void levelThreePreventsExhaustingNumbers() {
     given().when(new TenantEvent.TenantCreated(Integer.MAX_VALUE))
         .then(new TenantEvent.TenantCreated(Integer.MAX_VALUE));
     atLevel3().when(new TenantEvent.TenantCreated(2)).thenRefused(new Refusal.TenantNumberTaken())
@@ -328,7 +328,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aTenantBringsItsOwnKeysAlone() {
+  void tenantCreationRejectsForeignKeys() {
     Scenario scenario = atLevel3();
     Proposal first = scenario.proposal(List.of(new TenantEvent.TenantCreated(1)));
     Proposal second = scenario.proposal(List.of(new TenantEvent.TenantCreated(2)));
@@ -341,7 +341,7 @@ class ScenariosTest {
   }
 
   @Test
-  void nothingIsEncryptedUnderTheOldKeyBehindTheNewOne() {
+  void writeAfterRotationInSameProposalIsRejected() {
     Command write = new SecretCommand.WriteSecret(OptionalLong.empty(), 10);
     atLevel3().whenAll(new TenantCommand.RotateTenantKey(0), write).thenRefused(new Refusal.Malformed());
   }
@@ -351,7 +351,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aTenantNumberIsNeverGivenTwiceNorIsAName() {
+  void tenantNumberAndNameAreNeverReused() {
     given(new TenantEvent.TenantCreated(4)).when(new TenantEvent.TenantCreated(4))
         .thenRefused(new Refusal.TenantNameTaken())
         .when(new TenantEvent.TenantCreated(3)).thenRefused(new Refusal.TenantNumberTaken())
@@ -359,7 +359,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aCipherKeyIsImportedForATenantThatExists() {
+  void cipherKeyImportRequiresExistingTenant() {
     given(new TenantEvent.TenantCreated(4)).when(new TenantEvent.CipherKeyImported(4))
         .then(new TenantEvent.CipherKeyImported(4))
         .when(new TenantEvent.CipherKeyImported(4)).then(new TenantEvent.CipherKeyImported(4))
@@ -367,9 +367,9 @@ class ScenariosTest {
         .when(new TenantEvent.CipherKeyImported(5)).thenRefused(new Refusal.TenantUnknown());
   }
 
-  /** Of two that were wished for at a time, the second one's key would be of an epoch that there is. */
+  /** Of two concurrent rotations, the second carries a key for an epoch that already exists. */
   @Test
-  void aCipherKeyIsFollowedByTheNextOneOfItsOwnEpochs() {
+  void cipherKeyRotationRequiresNextEpoch() {
     Scenario scenario = given(new TenantEvent.TenantCreated(4));
     Proposal second = scenario.proposal(List.of(new TenantCommand.RotateCipherKey(4)));
     scenario.when(new TenantCommand.RotateCipherKey(4)).then(new TenantEvent.CipherKeyRotated(4, 2))
@@ -382,7 +382,7 @@ class ScenariosTest {
   }
 
   @Test
-  void whatBelongsToATenantThatDoesNotExistIsRefused() {
+  void proposalForUnknownTenantIsRejected() {
     Scenario scenario = given();
     Proposal known = scenario.proposal(List.of(WRITE));
     scenario.propose(new Proposal(7, known.actor(), known.request(), known.validUntil(), 0, known.systemAuthorization(),
@@ -392,14 +392,14 @@ class ScenariosTest {
   // ---- secret
 
   @Test
-  void aProposalIsTakenWholeOrNotAtAll() {
+  void proposalIsAtomic() {
     given(WRITE).whenAll(WRITE, new SecretCommand.WriteSecret(OptionalLong.of(1), 10))
         .thenRefused(new Refusal.VersionConflict(2))
         .whenAll(WRITE, new SecretCommand.WriteSecret(OptionalLong.of(2), 10)).then(WRITTEN, WRITTEN);
   }
 
   @Test
-  void whatIsDoneToASecretCanExpectAVersionToBeCurrent() {
+  void ifCurrentGuardsDeleteAndDestroy() {
     SecretCommand delete = new SecretCommand.DeleteVersions(List.of());
     given(WRITE, WRITE).when(new SecretCommand.IfCurrent(1, delete)).thenRefused(new Refusal.VersionConflict(2))
         .when(new SecretCommand.IfCurrent(0, new SecretCommand.DestroyVersions(List.of(1L))))
@@ -410,7 +410,7 @@ class ScenariosTest {
   }
 
   @Test
-  void whatWasNeverWrittenCannotBeDeletedNorDestroyed() {
+  void deleteAndDestroyRequireExistingSecret() {
     given().when(new SecretCommand.DeleteVersions(List.of())).thenRefused(new Refusal.SecretUnknown())
         .when(new SecretCommand.DestroyVersions(List.of())).thenRefused(new Refusal.SecretUnknown())
         .and(WRITE)
@@ -420,7 +420,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aVersionThatTheSecretHasDroppedIsDestroyedByTheEntryThatWroteIt() {
+  void droppedVersionIsDestroyedByItsEntry() {
     Command one = new SecretCommand.WriteSecret(OptionalLong.empty(), 1);
     Scenario scenario = given(one, one).when(new SecretCommand.DestroyVersions(List.of(1L), List.of(3L)))
         .then(new SecretEvent.SecretDestroyed(List.of(), List.of(3L)));
@@ -430,11 +430,11 @@ class ScenariosTest {
   }
 
   @Test
-  void entriesThatDidNotWriteWhatIsToBeDestroyedAreRefused() {
+  void destroyRejectsUnrelatedEntries() {
     Command one = new SecretCommand.WriteSecret(OptionalLong.empty(), 1);
     Scenario scenario = given(one, one, new SecretCommand.DeleteVersions(List.of(2L)),
         new PolicyCommand.WritePolicy(OptionalLong.empty()));
-    // Of another version, out of order, none at all, no version's, another stream's.
+    // Another version's entry, a duplicate, a nonexistent entry, an entry that wrote no version, and other streams.
     for (List<Long> entries : List.of(List.of(4L), List.of(3L, 3L), List.of(99L), List.of(5L), List.of(6L),
         List.of(1L))) {
       scenario.when(new SecretCommand.DestroyVersions(List.of(1L), entries)).thenRefused(new Refusal.Malformed());
@@ -442,7 +442,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aHiddenVersionIsPrunedAfterTheHistoryTimeAndNeverComesBack() {
+  void deletedVersionIsPrunedPermanentlyAfterRetention() {
     Command prune = new SecretCommand.PruneVersions(List.of(3L), List.of());
     Scenario scenario = given(WRITE, new SecretCommand.DeleteVersions(List.of(1L)))
         .later(PruneDecider.HISTORY - MINUTE).when(prune).thenRefused(new Refusal.NothingNew())
@@ -453,7 +453,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aDroppedVersionIsPrunedByTheEntryThatDroppedItOnceThatIsOldEnough() {
+  void droppedVersionIsPrunedAfterRetention() {
     Command one = new SecretCommand.WriteSecret(OptionalLong.empty(), 1);
     Command prune = new SecretCommand.PruneVersions(List.of(3L), List.of(4L));
     given(one).later(PruneDecider.HISTORY).and(one).when(prune).thenRefused(new Refusal.NothingNew())
@@ -464,7 +464,7 @@ class ScenariosTest {
   }
 
   @Test
-  void whatReadersGetIsNeverPrunedHoweverOld() {
+  void liveOrRecentlyDeletedVersionIsNotPruned() {
     given(WRITE, WRITE, new SecretCommand.DeleteVersions(List.of(1L)), new SecretCommand.UndeleteVersions(List.of(1L)),
         new SecretCommand.DeleteVersions(List.of(2L))).later(PruneDecider.HISTORY)
         .when(new SecretCommand.PruneVersions(List.of(3L), List.of(4L))).thenRefused(new Refusal.NothingNew())
@@ -474,7 +474,7 @@ class ScenariosTest {
   }
 
   @Test
-  void pruningNamesEntriesThatWroteVersionsOfTheSecret() {
+  void pruneRejectsUnrelatedEntries() {
     given().when(new SecretCommand.PruneVersions(List.of(3L), List.of())).thenRefused(new Refusal.SecretUnknown());
     Scenario scenario = given(WRITE, new SecretCommand.DeleteVersions(List.of(1L)),
         new PolicyCommand.WritePolicy(OptionalLong.empty())).later(PruneDecider.HISTORY);
@@ -484,7 +484,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aVersionOfAnotherDeploymentKeepsItsNumberAndTimesAndWritesGoOnBehindIt() {
+  void importKeepsVersionNumberAndTimestamps() {
     Scenario scenario = given()
         .when(new SecretCommand.ImportSecret(3, 30, 10, 2)).then(new SecretEvent.SecretImported(2, 30, 10, List.of()))
         .when(new SecretCommand.ImportSecret(7, 70, 10, 5)).then(new SecretEvent.SecretImported(2, 70, 10, List.of()))
@@ -495,7 +495,7 @@ class ScenariosTest {
   }
 
   @Test
-  void versionsOfOneProposalAreImportedOnTopOfEachOther() {
+  void proposalImportsVersionsInSequence() {
     given().whenAll(new SecretCommand.ImportSecret(1, 10, 10, 3), new SecretCommand.ImportSecret(4, 40, 10, 3))
         .then(new SecretEvent.SecretImported(3, 10, 10, List.of()),
             new SecretEvent.SecretImported(3, 40, 10, List.of()));
@@ -503,7 +503,7 @@ class ScenariosTest {
   }
 
   @Test
-  void nothingIsImportedBelowTheNewestNumberNorOnTopOfWhatWasWrittenHere() {
+  void importRejectsOlderVersionsAndLocalWrites() {
     Command seventh = new SecretCommand.ImportSecret(7, 70, 10, 10);
     given(WRITE).when(seventh).thenRefused(new Refusal.VersionConflict(1));
     given(seventh).when(seventh).thenRefused(new Refusal.VersionConflict(7))
@@ -514,7 +514,7 @@ class ScenariosTest {
   }
 
   @Test
-  void anImportWithoutANumberOrATimeIsNoProposal() {
+  void importWithInvalidFieldsIsRejected() {
     for (Command none : List.of(new SecretCommand.ImportSecret(0, 1, 1, 10),
         new SecretCommand.ImportSecret(-1, 1, 1, 10),
         new SecretCommand.ImportSecret(1, 0, 1, 10), new SecretCommand.ImportSecret(1, 1, -1, 10),
@@ -526,7 +526,7 @@ class ScenariosTest {
   // ---- any proposal
 
   @Test
-  void aProposalLandsWhileItIsValidAndNotLater() {
+  void proposalIsAcceptedOnlyWithinValidityWindow() {
     Scenario scenario = given();
     Proposal proposal = scenario.proposal(List.of(WRITE));
     scenario.later(6 * MINUTE).propose(proposal).thenRefused(new Refusal.Expired());
@@ -537,7 +537,7 @@ class ScenariosTest {
   }
 
   @Test
-  void aRepeatedRequestGetsTheFirstOutcomeAndChangesNothing() {
+  void retryReturnsOriginalOutcome() {
     Scenario scenario = given();
     Proposal proposal = scenario.proposal(List.of(WRITE));
     scenario.propose(proposal).then(WRITTEN);
@@ -551,7 +551,7 @@ class ScenariosTest {
   }
 
   @Test
-  void encryptedUnderAnotherEpochItIsRefused() {
+  void mismatchedKeyEpochIsRejected() {
     Scenario scenario = given();
     Proposal proposal = scenario.proposal(List.of(new AuditEvent.AccessDenied("", 1, 5, 6)));
     Proposal.EncryptedCommand command = proposal.commands().getFirst();
@@ -565,12 +565,12 @@ class ScenariosTest {
   // ---- log and node
 
   @Test
-  void aCheckpointThatIsNoneIsRefused() {
+  void unparsableCheckpointIsRejected() {
     given().when(new LogEvent.Checkpointed("not a note")).thenRefused(new Refusal.CheckpointWrong());
   }
 
   @Test
-  void aNodeRecordsItsErasureForwardsOnlyOrTakesItBackAndUnderItsOwnName() {
+  void nodeErasureAdvancesOrResetsInOwnStream() {
     Scenario scenario = given(WRITE, new SecretCommand.DestroyVersions(List.of(1L)));
     scenario.when(new NodeEvent.NodeErased("nexus-1", 5)).thenRefused(new Refusal.NothingNew())
         .when(new NodeEvent.NodeErased("nexus-1", 0)).thenRefused(new Refusal.NothingNew())

@@ -11,16 +11,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What runs out follows from the store alone: a window that has been at work and one that has just begun say the same. */
+/** Expiry depends only on the stored rows, so a long-running window and a new one must agree. */
 @Tag("faults")
 class WindowIT {
 
   /**
-   * The log's clock moves by single nanoseconds around the end of the window, so that every coincidence comes about. Leaders' clocks
-   * differ: what was refused may have been later than what is written next.
+   * Log time moves by single nanoseconds around the window's end, to hit every boundary case. Leaders' clocks differ,
+   * so a rejected proposal may have a later time than the next accepted one.
    */
   @Test
-  void whatAWindowReadAheadNeverChangesWhatRunsOut() {
+  void readAheadDoesNotChangeExpiry() {
     Random random = new Random(9);
     long taken = 0;
     for (int round = 0; round < 300; round++) {

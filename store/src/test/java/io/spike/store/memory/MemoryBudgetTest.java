@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MemoryBudgetTest {
 
   @Test
-  void aLargeMachineGetsFullSizes() {
+  void largeMachineGetsFullSizes() {
     MemoryBudget budget = new MemoryBudget(4096 * MIB, 1600 * MIB);
     assertThat(budget.heapShare(64 * MIB)).isEqualTo(64 * MIB);
     assertThat(budget.nativeShare(192 * MIB)).isEqualTo(192 * MIB);
@@ -17,7 +17,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void theMinimumLimitGetsSmallerSizes() {
+  void minimumLimitGetsSmallerSizes() {
     MemoryBudget budget = new MemoryBudget(512 * MIB, 192 * MIB);
     assertThat(budget.heapShare(64 * MIB)).isEqualTo(12 * MIB);
     assertThat(budget.nativeShare(200 * MIB)).isEqualTo(20 * MIB);
@@ -26,13 +26,13 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void aLimitBelowTheMinimumIsRefused() {
+  void limitBelowMinimumIsRejected() {
     assertThat(new MemoryBudget(384 * MIB, 96 * MIB).refusal())
         .hasValueSatisfying(why -> assertThat(why).contains("384 MiB", "at least 512 MiB"));
   }
 
   @Test
-  void aHeapThatFillsTheLimitIsReportedAndLeavesRocksDbItsMinimum() {
+  void oversizedHeapWarnsAndKeepsRocksDbMinimum() {
     MemoryBudget budget = new MemoryBudget(1024 * MIB, 1024 * MIB);
     assertThat(budget.warning()).hasValueSatisfying(why -> assertThat(why).contains("-Xmx"));
     assertThat(budget.nativeShare(192 * MIB)).isEqualTo(16 * MIB);

@@ -50,7 +50,7 @@ class MerkleTreeTest {
   // ---- the vectors of the certificate-transparency project, merkletree/merkle_tree_test.cc
 
   @Test
-  void rootsAreThoseOfThePublishedVectors() {
+  void rootsMatchPublishedVectors() {
     appendPublished();
     for (int size = 1; size <= 8; size++) {
       assertThat(HexFormat.of().formatHex(tree.root(size))).isEqualTo(ROOTS.get(size - 1));
@@ -73,7 +73,7 @@ class MerkleTreeTest {
               5f083f0a1a33ca076a95279832580db3e0ef4584bdff1f54c8a360f50de3031e \
               bc1a0643b12e4d2d7c77918f44e0f4f79a838b6cf9ec5b5c283e1f4d88599e6b
       """)
-  void inclusionProofsAreThoseOfThePublishedVectors(int leaf, int size, String path) {
+  void inclusionProofsMatchPublishedVectors(int leaf, int size, String path) {
     appendPublished();
     assertThat(String.join(" ", hex(tree.inclusion(leaf, size)))).isEqualTo(path.replaceAll(" +", " "));
   }
@@ -90,7 +90,7 @@ class MerkleTreeTest {
       2 | 5 | 5f083f0a1a33ca076a95279832580db3e0ef4584bdff1f54c8a360f50de3031e \
               bc1a0643b12e4d2d7c77918f44e0f4f79a838b6cf9ec5b5c283e1f4d88599e6b
       """)
-  void consistencyProofsAreThoseOfThePublishedVectors(int first, int size, String path) {
+  void consistencyProofsMatchPublishedVectors(int first, int size, String path) {
     appendPublished();
     assertThat(String.join(" ", hex(tree.consistency(first, size)))).isEqualTo(path.replaceAll(" +", " "));
   }
@@ -99,7 +99,7 @@ class MerkleTreeTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void rootsAndProofsAreWhatTheDefinitionSays(long seed) {
+  void rootsAndProofsMatchRfcDefinition(long seed) {
     Random random = new Random(seed);
     while (entries.size() < 300) {
       byte[] entry = new byte[random.nextInt(40)];
@@ -147,7 +147,7 @@ class MerkleTreeTest {
     }
   }
 
-  /** One hash too many, and where there is one: a flipped bit and one too few. */
+  /** Invalid variants of a proof: one extra hash and, unless it is empty, one flipped bit and one missing hash. */
   private static List<List<byte[]>> wrong(Random random, List<byte[]> proof) {
     List<byte[]> longer = new ArrayList<>(proof);
     longer.add(new byte[32]);
@@ -173,7 +173,7 @@ class MerkleTreeTest {
   // ---- limits
 
   @Test
-  void whatIsNotInTheTreeHasNoProof() {
+  void outOfRangeProofsAreRejected() {
     appendPublished();
     assertThatThrownBy(() -> tree.inclusion(8, 8)).hasMessage("leaf 8 is not in a tree of size 8");
     assertThatThrownBy(() -> tree.consistency(0, 8)).hasMessage("a tree of size 8 cannot extend a tree of size 0");
@@ -183,9 +183,9 @@ class MerkleTreeTest {
     assertThat(Proofs.isPrefix(tree.root(8), 8, tree.root(7), 7, List.of())).isFalse();
   }
 
-  /** Every leaf is the same, so each level has one hash, and the tree needs no memory. */
+  /** All leaves are equal, so each level has one hash and the tree needs no storage. */
   @Test
-  void theProofOfALeafAmongTenMillionIsSmallAndQuicklyVerified() {
+  void proofForTenMillionLeavesIsSmallAndFast() {
     long size = 10_000_000;
     Map<Integer, byte[]> levels = new HashMap<>();
     levels.put(0, TreeHash.leaf(new byte[]{1}));
@@ -206,7 +206,7 @@ class MerkleTreeTest {
         .isTrue();
   }
 
-  /** Of leaf 4 999 999. */
+  /** Verifies leaf 4,999,999. */
   private static long medianNanosToVerify(byte[] root, long size, List<byte[]> path) {
     byte[] leaf = TreeHash.leaf(new byte[]{1});
     long[] nanos = new long[1001];

@@ -5,7 +5,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** MTH, PATH and PROOF as RFC 9162, section 2.1, writes them down: over lists, by recursion, with nothing of ours. */
+/** MTH, PATH and PROOF exactly as RFC 9162, section 2.1, defines them, independent of the product code. */
 public final class RfcDefinition {
 
   private RfcDefinition() {}

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Files are kept, and taken by later versions: what a part says has one form for ever. */
+/** Later versions import old export files, so this encoding must never change. */
 class TenantPartTest {
 
   private static final String STORED = "0a036b65791204686561641801202b290800000000000000320461636d653a1000000000000000000000000000000000"
@@ -43,14 +43,14 @@ class TenantPartTest {
   }
 
   @Test
-  void aPartIsReadAsItWasWritten() throws UnopenableException {
+  void encodingMatchesGoldenBytes() throws UnopenableException {
     byte[] encoded = part(2, 10).encode();
     assertThat(HexFormat.of().formatHex(encoded)).isEqualTo(STORED);
     assertThat(TenantPart.decode(encoded).encode()).isEqualTo(encoded);
   }
 
   @Test
-  void whatNoLogCouldHoldIsRefused() {
+  void outOfRangeOrDuplicateFieldsAreRejected() {
     for (TenantPart wrong : List.of(part(0, 10), part(1L << 53, 10), part(2, 0), part(2, 10_001))) {
       assertThatThrownBy(() -> TenantPart.decode(wrong.encode())).isInstanceOf(UnopenableException.class)
           .hasMessageEndingWith("it contains a number that is out of range");
@@ -62,7 +62,7 @@ class TenantPartTest {
   }
 
   @Test
-  void aKeyThatWasNotCopiedWholeIsNoKey() {
+  void truncatedOrAlteredImportKeyIsRejected() {
     String key = new ImportKey(new byte[32]).toString();
     assertThat(ImportKey.parse(key)).hasToString(key);
     for (String wrong : List.of("", key.substring(1), key.replace("AAA=", "AAE="), key + "\n")) {

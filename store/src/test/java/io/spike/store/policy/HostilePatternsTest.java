@@ -9,10 +9,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Patterns made to cost much: each is refused before it is compiled, or is small and decides in linear time. */
+/** Each expensive pattern is either rejected before compilation, or is small and matches in linear time. */
 class HostilePatternsTest {
 
-  /** As long as a path pattern may be, and a path. */
+  /** The maximum length of a path pattern and of a path. */
   private static final int MAX = 500;
   private static final String WORST = "a".repeat(MAX - 1) + "!";
 
@@ -26,7 +26,7 @@ class HostilePatternsTest {
         "\\pL{" + n * 25 + "}", "[^\\pN]{" + n * 10 + "}", "(?i)[\\w\\d\\s]{" + n * 20 + "}"));
   }
 
-  /** What brings backtracking engines down. */
+  /** Patterns that cause catastrophic backtracking. */
   private static Stream<String> backtracking() {
     return Stream.concat(
         Stream.of("^(a+)+$", "^(a|a)*$", "^(a|aa)+$", "^(.*a){20}$", "^(([a-z])+.)+[A-Z]([a-z])+$", "(.*)*.*=.*",
@@ -40,7 +40,7 @@ class HostilePatternsTest {
   }
 
   @Test
-  void eachIsRefusedOrDecidedWithinTheLimits() {
+  void everyPatternIsRejectedOrWithinLimits() {
     List<String> patterns = new ArrayList<>();
     Stream.of(nestedRepeats(), giantClasses(), backtracking(), long64KiB()).flatMap(family -> family)
         .forEach(patterns::add);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a pattern can reach is decided as RE2 matches it, and never said to be inside where one path is not. */
+/** Reach follows RE2's matching, and is never reported as inside if any matching path is outside. */
 class PatternReachTest {
 
   private static final String ROOT = "tenants/pepsi/";
@@ -26,11 +26,11 @@ class PatternReachTest {
       "^tenants/(pepsi)/[a-z]+$", "\\Atenants/pepsi/x\\z", "^tenants/pep{1}si/(a|b)*$", "^\\Qtenants/pepsi/\\E.*",
       "^tenants/(?:pepsi/a|pepsi/b)$", "^ten[a]nts/pepsi/[^/]+/.+$", "(^tenants/pepsi/a)", "^\\Qtenants/pepsi/a\n",
       "^\\Qtenants/pepsi/a\u007f\\E"})
-  void whatStaysInsideIsInside(String pattern) {
+  void confinedPatternIsInside(String pattern) {
     assertThat(reach(pattern)).isEqualTo(new PatternReach.Inside());
   }
 
-  /** Each example is one that a look at the beginning of the pattern, or at its text alone, would let through. */
+  /** A check of only the pattern's prefix or literal text would accept each of these. */
   @ParameterizedTest
   @CsvSource(delimiter = ' ', value = {".* x", "^tenants/pepsi.*$ tenants/pepsix/x",
       "^tenants/pepsi-archive/.*$ tenants/pepsi-archive/x",
@@ -40,10 +40,10 @@ class PatternReachTest {
       "^tenants/pepsi?/a$ tenants/peps/a", "(?i)^tenants/pepsi/.*$ tenantS/pepsi/",
       "^tenants.pepsi/db$ tenantsxpepsi/db",
       "^(tenants/pepsi/)?db$ db", "^tenants/pepsi/{0}$ tenants/pepsi"})
-  void whatLeavesItIsShownByAPathOutside(String pattern, String example) {
+  void escapingPatternReportsOutsidePath(String pattern, String example) {
     PatternReach reach = reach(pattern);
     if (example.equals("tenants/pepsi")) {
-      assertThat(reach).as("no secret lies there").isEqualTo(new PatternReach.Inside());
+      assertThat(reach).as("no secret can have this path").isEqualTo(new PatternReach.Inside());
       return;
     }
     assertThat(reach).isEqualTo(new PatternReach.Outside(example));
@@ -51,26 +51,26 @@ class PatternReachTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = ' ', value = {"\\bpepsi\\b", "^\\pL+$", "^\\x{41}$", "(?i)^é$"})
-  void whatIsNotFollowedIsNotCalledInside(String pattern) {
+  void unsupportedSyntaxIsUnclear(String pattern) {
     assertThat(reach(pattern)).isInstanceOf(PatternReach.Unclear.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"(^tenants/pepsi/[+-[:x]|secret|:])", "^(y{00}tenants/pepsi/a)", "{01}"})
-  void literalBracketsAndBracesDoNotHideAnOutsidePath(String pattern) {
+  void literalBracketsAndBracesDoNotHideOutsidePath(String pattern) {
     assertThat(reach(pattern)).isInstanceOf(PatternReach.Outside.class);
   }
 
   @Test
-  void anIntricatePatternIsUnclearAfterATimeAndNotWhereItBeginsInside() {
+  void complexPatternIsUnclearUnlessPrefixIsInside() {
     String intricate = "(tenants/pepsi/.*[ab].{200}c)";
     assertThat(reach("^" + intricate)).isEqualTo(new PatternReach.Inside());
     assertThat(reach("^[^t]{150}[ab](a|b|[ac]){150}\\b")).isInstanceOf(PatternReach.Unclear.class);
   }
 
-  /** Random patterns against every short text, with the seed that is printed where it fails. */
+  /** Checks random patterns against every short string. A failure message includes the seed. */
   @Test
-  void itAgreesWithBruteForceOverAllShortTexts() {
+  void reachAgreesWithBruteForce() {
     long seed = Long.getLong("spike.seed", System.nanoTime());
     Random random = new Random(seed);
     List<String> texts = texts("ab/", 6);

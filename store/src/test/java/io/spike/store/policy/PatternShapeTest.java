@@ -23,16 +23,15 @@ class PatternShapeTest {
       "^ab{2}c ab ab false", "^ab{0,2}cde a cde false", "^é?x '' x false", "^a\\Qb\\E '' '' false",
       "^a\\x62c a a false",
       "^a\\pLbc a bc false", ".* '' '' false", "^$ '' '' true", "^a[$|]bcd a bcd false", "a^b '' a false"})
-  void literalTextIsFoundWhereItIsSure(String pattern, String prefix, String required, boolean exact) {
+  void extractsGuaranteedLiterals(String pattern, String prefix, String required, boolean exact) {
     PatternShape shape = PatternShape.of(pattern);
     assertThat(shape.prefix()).isEqualTo(prefix);
     assertThat(shape.required()).isEqualTo(required);
     assertThat(shape.exact()).isEqualTo(exact);
   }
 
-  /** What a shape says is never more than what RE2 does. */
   @Test
-  void ofRandomPatternsThatCompileNothingIsSaidThatAMatchContradicts() {
+  void shapeAgreesWithRe2OnRandomPatterns() {
     Random random = new Random(5);
     int compiled = 0;
     int matches = 0;

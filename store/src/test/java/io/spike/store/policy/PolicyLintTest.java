@@ -26,7 +26,7 @@ class PolicyLintTest {
   }
 
   @Test
-  void aPolicyOfTheAnchoredShapeHasNoFindings() {
+  void anchoredPolicyHasNoFindings() {
     assertThat(rules(policy("p", ALICE, "^db/creds$", Permission.READ))).isEmpty();
     assertThat(rules(policy("p", "^spiffe://spike\\.ist/(a|b)/.*$", "^tenants/acme/.*$", Permission.READ))).isEmpty();
     for (String id : List.of("(?i)^spiffe://a/b.*", "^spiffe://a/b$|^spiffe://a/c$",
@@ -43,7 +43,7 @@ class PolicyLintTest {
       "^a\\.*;pathPattern allows any suffix: end it with $ or .*",
       "^?a$;pathPattern can match in the middle of a string: start it with ^",
       "^a\\$;pathPattern allows any suffix: end it with $ or .*"})
-  void aPatternThatIsFoundInAPartOfATextIsUnanchored(String path, String text) {
+  void unanchoredPatternIsReported(String path, String text) {
     ActivePolicy policy = policy("p", ALICE, path, Permission.READ);
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> true))
         .contains(new Finding("p", Rule.UNANCHORED, text));
@@ -53,19 +53,19 @@ class PolicyLintTest {
   @CsvSource({"^spiffe://spike.ist/alice$,true", "^spiffe://spike\\.ist/alice$,false",
       "^spiffe://spike\\.ist/.*$,false",
       "^spiffe://spike[.]ist/.+$,false", "^spiffe://spike\\.ist/a.b$,true", "^spiffe://[].]x/.{3}$,false"})
-  void aDotInAnIdThatStandsForAnyCharacterIsTold(String id, boolean told) {
+  void unescapedDotInIdIsReported(String id, boolean told) {
     assertThat(rules(policy("p", id, "^db$", Permission.READ)).contains(Rule.UNESCAPED_DOT)).isEqualTo(told);
   }
 
   @ParameterizedTest
   @CsvSource({"^tenants/acme/.*$,false", "^tenants/acme.*$,true", "^tenants/.*$,true", "^ten.*$,true", "^db/.*$,false",
       "^.*$,true", "db,true", "^tenants/acme$,true"})
-  void aSystemPolicyThatCanReachMoreThanOneTenantIsTold(String path, boolean told) {
+  void systemPolicyCrossingTenantsIsReported(String path, boolean told) {
     assertThat(rules(policy("p", ALICE, path, Permission.READ)).contains(Rule.CROSSES_TENANTS)).isEqualTo(told);
   }
 
   @Test
-  void aTenantsPolicyReachesNoOtherTenantWhateverItsPatternSays() {
+  void tenantPolicyNeverCrossesTenants() {
     for (PatternForm form : PatternForm.values()) {
       ActivePolicy own = new ActivePolicy("p", 1, 1, 1, 1,
           new PolicyText(ALICE, "^.*$", List.of(Permission.READ), form));
@@ -74,7 +74,7 @@ class PolicyLintTest {
   }
 
   @Test
-  void aPolicyIsShadowedByOneThatAllowsAsMuchAndOfTwoThatSayTheSameTheLaterIs() {
+  void narrowerOrLaterDuplicatePolicyIsShadowed() {
     ActivePolicy narrow = policy("n", ALICE, "^db/creds$", Permission.READ);
     ActivePolicy wide = policy("w", "^spiffe://spike\\.ist/.*$", "^db/.*$", Permission.SUPER);
     ActivePolicy writes = policy("x", "^spiffe://spike\\.ist/.*$", "^db/.*$", Permission.WRITE);
@@ -87,7 +87,7 @@ class PolicyLintTest {
   }
 
   @Test
-  void whatShadowsAllowsWhateverTheShadowedAllows() {
+  void shadowingPolicyAllowsSuperset() {
     Random random = new Random(11);
     List<String> ids = List.of(ALICE, "^spiffe://spike\\.ist/.*$", "^spiffe://spike\\.ist/al", ".*", "alice", "^.*$",
         "^spiffe://spike.ist/.*$");
@@ -122,7 +122,7 @@ class PolicyLintTest {
   }
 
   @Test
-  void aPolicyThatIsAboutNoSecretIsUnused() {
+  void policyMatchingNoSecretIsUnused() {
     ActivePolicy policy = policy("p", ALICE, "^db/creds$", Permission.READ);
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> false))
         .containsExactly(new Finding("p", Rule.UNUSED, "pathPattern does not match any existing secret"));
@@ -131,7 +131,7 @@ class PolicyLintTest {
   @ParameterizedTest
   @CsvSource({"^spike/system/cipher/encrypt$,true", "^spike/system/cipher/(en|de)crypt$,true",
       "^spike/system/cipher/.*$,false", "^.*crypt$,false"})
-  void policyForTheOldCipherPathsIsReported(String path, boolean reported) {
+  void policyForOldCipherPathsIsReported(String path, boolean reported) {
     ActivePolicy policy = policy("p", ALICE, path, Permission.EXECUTE);
 
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> false).stream()

@@ -29,12 +29,12 @@ class PolicyPatternTest {
       "a( 'p is not a valid RE2 pattern: missing closing )'",
       "'(?=a)b' 'p is not a valid RE2 pattern: invalid or unsupported Perl syntax'",
       "(a)\\1 'p is not a valid RE2 pattern: invalid escape sequence'", "'' 'p must be 1 to 500 bytes long, not 0'"})
-  void hostilePatternsAreRefusedBeforeTheyAreCompiled(String pattern, String fault) {
+  void hostilePatternsAreRejectedBeforeCompilation(String pattern, String fault) {
     assertThat(PolicyPattern.fault("p", pattern, MAX)).isEqualTo(fault);
   }
 
   @Test
-  void whatIsTooLongOrTooDeepIsRefused() {
+  void overlongOrDeeplyNestedPatternIsRejected() {
     assertThat(PolicyPattern.fault("p", "a".repeat(501), MAX)).isEqualTo("p must be 1 to 500 bytes long, not 501");
     assertThat(PolicyPattern.fault("p", "a".repeat(64 << 10), MAX)).startsWith("p must be 1 to 500 bytes long");
     assertThat(PolicyPattern.fault("p", "(".repeat(60) + "a" + ")".repeat(60), MAX))
@@ -43,9 +43,9 @@ class PolicyPatternTest {
         .isEqualTo("p must nest groups at most 50 deep, not 10000");
   }
 
-  /** Quotes, classes and groups in any disorder cannot hide a repeat: what has no fault is small. */
+  /** No mix of quotes, classes and groups can hide a repetition from the check. */
   @Test
-  void noPatternWithoutFaultCompilesToMoreThanTheLimit() {
+  void acceptedPatternsCompileWithinSizeLimit() {
     String[] pieces = {"a", "(", ")", "{900}", "{30}", "{1000}", "\\Q", "\\E", "[", "]", "(?:", "*", "|", "\\pL",
         "x{9,}"};
     Random random = new Random(11);
@@ -65,7 +65,7 @@ class PolicyPatternTest {
   }
 
   @Test
-  void matchingIsThatOfGoAndNotOfJava() {
+  void matchingFollowsGoSemantics() {
     assertThat(PolicyPattern.of("db").matches("a/db/c")).isTrue();
     assertThat(PolicyPattern.of("^db$").matches("db\n")).isFalse();
     assertThat(PolicyPattern.of("^db.*$").matches("db\nx")).isFalse();

@@ -24,7 +24,7 @@ class PolicySetTest {
 
   @ParameterizedTest
   @EnumSource(Permission.class)
-  void aPolicyPermitsWhatItNamesAndSuperPermitsAll(Permission wanted) {
+  void policyGrantsListedPermissionsAndSuperGrantsAll(Permission wanted) {
     for (Permission named : Permission.values()) {
       assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).allowing(ALICE, "a", wanted).isPresent())
           .isEqualTo(
@@ -34,20 +34,19 @@ class PolicySetTest {
   }
 
   @Test
-  void patternsAreFoundAnywhereUnlessTheyAreAnchored() {
+  void unanchoredPatternsMatchSubstrings() {
     assertThat(one("spike", "db", Permission.READ).allowing(ALICE, "prod/db/creds", Permission.READ)).isPresent();
     assertThat(one("spike", "^db", Permission.READ).allowing(ALICE, "prod/db/creds", Permission.READ)).isEmpty();
     assertThat(one("alice$", "db", Permission.READ).allowing(ALICE + "2", "db", Permission.READ)).isEmpty();
   }
 
-  /** A text that the pattern is found in, and that begins with the place, is there or is not. */
   @ParameterizedTest
   @CsvSource(delimiter = ' ', value = {"^app/db$ app/db true", "^app/db$ app true", "^app/db$ app/d false",
       "^app/db$ app/db/x false", "^app/.*$ app/db true", "^app$ app true", "^app/(db|web)/.*$ app/db true",
       "^app/(db|web)/.*$ app/other false", "^app/[^/]*/public$ app/db true", "^app/[^/]*/public$ app/db/creds false",
       "/public$ app/db/creds true", "creds app/db/creds/old true", "^(a|b)/x$ a true", "^(a|b)/x$ c false",
       "^app/\\bdb app/other true", "^[a-z]+/ü$ ü false", "^[a-zü]+/x$ ü/ true"})
-  void aPlaceIsReachedWhereAnyPathInItIs(String path, String place, boolean reached) {
+  void allowsWithinMatchesAnyPathUnderPrefix(String path, String place, boolean reached) {
     PolicySet policies = one("alice$", path, Permission.READ);
     assertThat(policies.allowsWithin(ALICE, place, Permission.READ)).isEqualTo(reached);
     assertThat(policies.allowsWithin(ALICE, "", Permission.READ)).isTrue();
@@ -58,7 +57,7 @@ class PolicySetTest {
   @ParameterizedTest
   @CsvSource({"'',true", "tenants,true", "tenants/acme,true", "tenants/acme/,true", "tenants/acme/db,true",
       "tenants/acme/web,false", "tenants/acme-old,false", "db,false"})
-  void aTenantsPolicyReachesPlacesOfItsTenantAlone(String place, boolean reached) {
+  void allowsWithinIsConfinedToPolicyTenant(String place, boolean reached) {
     for (PatternForm form : PatternForm.values()) {
       PolicySet policies = PolicySet.of("acme", List.of(policy("p", ALICE,
           form == PatternForm.FULL ? "^tenants/acme/db/x$" : "^db/x$", form, Permission.READ)));
@@ -66,23 +65,22 @@ class PolicySetTest {
     }
   }
 
-  /** spike-go.md 3.5: both columns. */
   @ParameterizedTest
   @CsvSource({"^spike/system/acl$,true", "spike/system/acl,true", "^spike/system/.*$,true", ".*,true", "^.*$,true",
       "acl,false", "system,false", "spike,false", "^spike,false", "acl$,false"})
-  void reservedPathsAreReachedByPatternsThatDescribeThemWhole(String path, boolean reached) {
+  void reservedPathsRequireFullPathMatch(String path, boolean reached) {
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
         .allowing(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
         .allowing(ALICE, ReservedPaths.ACL + "/x", Permission.WRITE).isPresent())
-        .as("other paths keep what is found anywhere").isEqualTo(!path.endsWith("acl$"));
+        .as("other paths still match by substring").isEqualTo(!path.endsWith("acl$"));
     assertThat(ReservedPaths.fault("^spiffe://spike\\.ist/alice$", path) == null).isEqualTo(reached);
   }
 
   @ParameterizedTest
   @CsvSource({"^spiffe://spike\\.ist/alice$,true", "^spiffe://spike\\.ist/.*$,true", ".*,true", "^.*$,true",
       "spiffe://spike\\.ist/alice,false", "alice,false"})
-  void reservedPathsAreReachedByIdentitiesThatAreDescribedWhole(String caller, boolean reached) {
+  void reservedPathsRequireFullIdentityMatch(String caller, boolean reached) {
     assertThat(one(caller, "^spike/system/acl$", Permission.WRITE)
         .allowing(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
     assertThat(ReservedPaths.fault(caller, "^spike/system/acl$") == null).isEqualTo(reached);
@@ -90,7 +88,7 @@ class PolicySetTest {
   }
 
   @Test
-  void aTenantsPolicySeesThatTenantsPathsAlone() {
+  void tenantPolicyMatchesOnlyItsTenantPaths() {
     PolicySet pepsi = PolicySet.of("pepsi", List.of(policy("inner", "^.*$", "^db/", PatternForm.INNER, Permission.READ),
         policy("full", "^.*$", "^tenants/pepsi/api$", PatternForm.FULL, Permission.READ)));
     assertThat(pepsi.allowing(ALICE, "tenants/pepsi/db/creds", Permission.READ)).isPresent();
@@ -101,9 +99,9 @@ class PolicySetTest {
     assertThat(pepsi.allowing(ALICE, "tenants/pepsi/x/db/creds", Permission.READ)).isEmpty();
   }
 
-  /** What can only mean whole paths does, also another tenant's: such a policy then finds nothing. */
+  /** A pattern that can only mean full paths is treated as such. If it names another tenant, it matches nothing. */
   @Test
-  void theFormOfAPatternFollowsFromWhatItFinds() {
+  void patternFormIsInferredFromPattern() {
     assertThat(PatternForm.of("", "^db")).isEqualTo(PatternForm.FULL);
     assertThat(PatternForm.of("pepsi", "^tenants/pepsi/db")).isEqualTo(PatternForm.FULL);
     assertThat(PatternForm.of("pepsi", "tenants/pepsi/db")).isEqualTo(PatternForm.FULL);
@@ -113,9 +111,8 @@ class PolicySetTest {
     assertThat(PatternForm.of("pepsi", "db")).isEqualTo(PatternForm.INNER);
   }
 
-  /** The index decides as a walk over all policies does. */
   @Test
-  void randomSetsDecideAsAWalkOverAllOfThemDoes() {
+  void indexAgreesWithLinearScan() {
     Random random = new Random(3);
     String[] callers = {"^spiffe://spike\\.ist/app-%d$", "^spiffe://spike\\.ist/app-%d", "app-%d", ".*",
         "^spiffe://.*/app-%d$"};
@@ -148,7 +145,7 @@ class PolicySetTest {
   }
 
   @Test
-  void whatWasDecidedIsForgottenWithTheSetThatDecidedIt() {
+  void decisionCacheIsInvalidatedByPolicyChange() {
     ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^a$", Permission.READ));
     for (int i = 0; i < 2; i++) {
@@ -159,11 +156,11 @@ class PolicySetTest {
     assertThat(policies.allowing(ALICE, "a", 0, Permission.READ)).isEmpty();
     policies.set(0, policies.of(0, "").with(policy("q", "alice", "^b$", PatternForm.FULL, Permission.READ)));
     assertThat(policies.allowing(ALICE, "b", 0, Permission.READ)).isPresent();
-    assertThat(policies.allowing(ALICE, "b" + "b".repeat(500), 0, Permission.READ)).as("no path is so long").isEmpty();
+    assertThat(policies.allowing(ALICE, "b" + "b".repeat(500), 0, Permission.READ)).as("longer than any valid path").isEmpty();
   }
 
   @Test
-  void policiesOfTheSystemTenantSeeThePathsOfAllAndThoseOfATenantItsOwn() {
+  void systemPoliciesSpanTenantsButTenantPoliciesDoNot() {
     ActivePolicies policies = new ActivePolicies();
     policies.set(0, one("alice", "^tenants/[a-z]+/db$", Permission.READ));
     policies.set(7, PolicySet.of("pepsi", List.of(policy("own", "bob", "^db$", PatternForm.INNER, Permission.READ))));

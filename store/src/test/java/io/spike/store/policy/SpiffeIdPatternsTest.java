@@ -33,7 +33,7 @@ class SpiffeIdPatternsTest {
       "^spiffe://a/(b|c)$ true", "^spiffe://a/[^/]+$ true", "^spiffe://a_b/c{2}$ true", "(?i)^spiffe://a/b$ true",
       "^(spiffe://a/b|spiffe://c/d)$ true", "^spiffe://a/b$|^spiffe://c/d$ true", "^spiffe://a/b\\z true",
       "^spiffe:\\/\\/a/\\p{Ll}+$ true", "^\\Qspiffe://a.b/c\\E$ true", "^spiffe://a/ true"})
-  void onlyNewSyntaxNeedsTheNewFeatureLevel(String pattern, boolean isNew) {
+  void onlyNewSyntaxNeedsNewFeatureLevel(String pattern, boolean isNew) {
     assertThat(SpiffeIdPatterns.fault(pattern)).isNull();
     assertThat(text(pattern, "^a$").since()).isEqualTo(isNew ? FeatureLevel.RE2_ID_PATTERNS : FeatureLevel.FIRST);
   }
@@ -41,7 +41,7 @@ class SpiffeIdPatternsTest {
   @ParameterizedTest
   @ValueSource(strings = {"alice", ".*", "^", "^/people/.*$", "spiffe:/a", "^spiffe://a/web|pay$", "^spiffe://a/b$|",
       "^(spiffe://a/b|)", "^(spiffe://a/)?b$", "^.........a$"})
-  void alternativeWithoutTheSchemeIsRejected(String pattern) {
+  void alternativeWithoutSchemeIsRejected(String pattern) {
     assertThat(SpiffeIdPatterns.fault(pattern)).contains("in every alternative");
   }
 

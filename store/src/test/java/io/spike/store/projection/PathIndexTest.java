@@ -20,7 +20,7 @@ class PathIndexTest {
   private final PathIndex index = new PathIndex();
 
   @Test
-  void pathsOfBeforeAndSinceComeInOneOrder() {
+  void loadedAndAddedPathsAreSortedTogether() {
     index.set(runs(List.of(new SecretPath("c/1", 3), new SecretPath("a/1", 4)),
         List.of(new SecretPath("a/3", 2), new SecretPath("b", 1))));
     for (String path : new String[]{"a/2", "a/4", "a", "c/0", "d"}) {
@@ -35,7 +35,7 @@ class PathIndexTest {
   }
 
   @Test
-  void laterSecretsAreLeftOut() {
+  void findExcludesLaterSequences() {
     index.set(runs(List.of(new SecretPath("a", 2), new SecretPath("b", 1), new SecretPath("c", 3))));
     index.add(new SecretPath("bb", 4));
     assertThat(index.find("", 2)).containsExactly("a", "b");
@@ -44,16 +44,16 @@ class PathIndexTest {
   }
 
   @Test
-  void nothingIsLeftOnceCleared() {
+  void clearRemovesAllPaths() {
     index.set(runs(List.of(new SecretPath("a", 1))));
     index.add(new SecretPath("b", 2));
     index.clear();
     assertThat(index.find("", 2)).isEmpty();
   }
 
-  /** Also where UTF-8 would order them otherwise, and where two cores merge. */
+  /** Includes characters that UTF-8 orders differently, and enough paths for a parallel merge. */
   @Test
-  void manyPathsComeInTheOrderOfStrings() {
+  void largeIndexUsesStringOrder() {
     String[] letters = {"a", "b", "/", "\u00e9", "\u4e00", "\ue000", "\uffee", "\ud83d\ude00", "\ud83d\ude01"};
     Random random = new Random(1);
     Set<String> paths = new TreeSet<>();
@@ -70,9 +70,9 @@ class PathIndexTest {
         .isEqualTo(paths.stream().filter(path -> path.startsWith("a\ue000") && path.length() <= 4).toList());
   }
 
-  /** Added in such numbers that arrays are made and merged, while another thread reads. */
+  /** Adds enough paths to create and merge arrays while another thread reads. */
   @Test
-  void pathsThatAreAddedStayInOrderWhateverIsMerged() throws Exception {
+  void pathsStaySortedDuringMerges() throws Exception {
     List<String> paths = new ArrayList<>(IntStream.range(0, 70_000).mapToObj(i -> "p/" + i).toList());
     Collections.shuffle(paths, new Random(2));
     index.set(runs(IntStream.range(0, 4000).mapToObj(i -> new SecretPath(paths.get(i), i)).toList()));
@@ -94,16 +94,16 @@ class PathIndexTest {
   }
 
   @Test
-  void arraysAreMergedUntilThereAreFew() throws InterruptedException {
+  void mergingBoundsNumberOfArrays() throws InterruptedException {
     add(40 * PathRun.MAX);
     awaitMerges();
     assertThat(index.arrays()).isLessThan(7);
     assertThat(index.find("", Long.MAX_VALUE)).hasSize(40 * PathRun.MAX);
   }
 
-  /** Each time a little later after merging began, so that some of the times it is under way. */
+  /** Each round resets a little later after the merge starts, so that some rounds interrupt it. */
   @Test
-  void whatIsMergedDoesNotComeBackOnceAllIsSetAnew() throws InterruptedException {
+  void setDiscardsInFlightMerge() throws InterruptedException {
     for (int later = 0; later < PathRun.MAX; later += 64) {
       add(8 * PathRun.MAX + later);
       index.set(runs(List.of(new SecretPath("new", 1))));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Projections that others can live without: slow, broken, and begun anew while writes go on. */
+/** Optional projections that are slow, fail or are rebuilt while writes continue. */
 @Timeout(60)
 class ProjectionsTest {
 
@@ -28,7 +28,7 @@ class ProjectionsTest {
   Path directory;
   private StoreFixture f;
 
-  /** Holds the sequences that it was told of, and does before that whatever the test wants. */
+  /** Records the sequences that it receives, after running the {@code before} hook. */
   private static class Told implements Projection {
 
     private final String name;
@@ -103,7 +103,7 @@ class ProjectionsTest {
   }
 
   @Test
-  void aSlowOneHoldsUpNeitherWritesNorAnotherOneAndSaysHowFarItIsBehind() throws InterruptedException {
+  void slowProjectionBlocksNothingAndReportsLag() throws InterruptedException {
     CountDownLatch busy = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
     Told slow = new Told("slow") {
@@ -128,7 +128,7 @@ class ProjectionsTest {
   }
 
   @Test
-  void oneThatFailsSaysWhyTriesAgainWhereItStoodAndGoesOn() throws InterruptedException {
+  void failedProjectionReportsFaultAndResumes() throws InterruptedException {
     List<ProjectionProgress> seen = new ArrayList<>();
     Told failing = new Told("failing") {
       private int attempts;
@@ -159,7 +159,7 @@ class ProjectionsTest {
   }
 
   @Test
-  void oneThatBeginsAnewWhileWritesGoOnIsWholeInTheEnd() throws InterruptedException {
+  void rebuildDuringWritesCatchesUp() throws InterruptedException {
     Told projection = new Told("index");
     f.store.projections().add(projection);
     for (int i = 1; i <= 200; i++) {
@@ -174,7 +174,7 @@ class ProjectionsTest {
   }
 
   @Test
-  void oneThatNeedsKeysWaitsForThem() throws InterruptedException {
+  void projectionNeedingKeysWaitsForUnseal() throws InterruptedException {
     CountDownLatch asked = new CountDownLatch(1);
     List<String> paths = new ArrayList<>();
     List<State> seen = new ArrayList<>();
@@ -199,7 +199,7 @@ class ProjectionsTest {
   }
 
   @Test
-  void oneThatWasToldOfAnotherLogBeginsAnewAndOneOfTheSameLogDoesNot() throws InterruptedException, IOException {
+  void projectionRebuildsOnlyForDifferentLog() throws InterruptedException, IOException {
     Told projection = new Told("index");
     f.put(0, "a", "{}");
     f.store.projections().add(projection);
@@ -224,7 +224,7 @@ class ProjectionsTest {
   }
 
   @Test
-  void namesAreGivenOnce() {
+  void duplicateNameIsRejected() {
     f.store.projections().add(new Told("index"));
     assertThatThrownBy(() -> f.store.projections().add(new Told("index")))
         .isInstanceOf(IllegalArgumentException.class).hasMessage("projection index is already registered");
@@ -233,7 +233,7 @@ class ProjectionsTest {
   private static void uninterruptibly(CountDownLatch latch) {
     try {
       if (!latch.await(60, TimeUnit.SECONDS)) {
-        throw new IllegalStateException("nobody let it go");
+        throw new IllegalStateException("the latch was not released");
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);

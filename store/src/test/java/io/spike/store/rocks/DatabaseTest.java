@@ -26,7 +26,7 @@ class DatabaseTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"CURRENT", "MANIFEST"})
-  void aDamagedFileIsRefusedInOneClauseThatNamesTheDirectory(String name) throws Exception {
+  void damagedFileErrorIsOneLineNamingDirectory(String name) throws Exception {
     Database.open(directory).close();
     try (Stream<Path> files = Files.list(directory)) {
       Path file = files.filter(each -> each.getFileName().toString().startsWith(name)).findFirst().orElseThrow();
@@ -38,7 +38,7 @@ class DatabaseTest {
   }
 
   @Test
-  void damageIsToldApartFromOtherTroubleAndToWhoeverListens() throws Exception {
+  void damageIsDistinguishedAndReportedToListener() throws Exception {
     try (Database database = Database.open(directory)) {
       database.write(List.of(Change.put(Family.HEADS, new byte[]{1}, new byte[100])));
     }
@@ -60,7 +60,7 @@ class DatabaseTest {
   }
 
   @Test
-  void verifyingReadsEveryByteAndWritesNone(@TempDir Path elsewhere) throws Exception {
+  void verifyDetectsCorruptionWithoutWriting(@TempDir Path elsewhere) throws Exception {
     Path copy = elsewhere.resolve("copy");
     try (Database database = Database.open(directory)) {
       database.write(List.of(Change.put(Family.HEADS, new byte[]{1}, new byte[100])));
@@ -86,7 +86,7 @@ class DatabaseTest {
   }
 
   @Test
-  void aWalkFindsWhatLookingUpFinds() throws Exception {
+  void walkAgreesWithPointLookups() throws Exception {
     try (Database database = Database.open(directory)) {
       List<Change> rows = new ArrayList<>();
       for (int i = 10; i < 100; i++) {

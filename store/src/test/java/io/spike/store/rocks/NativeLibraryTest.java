@@ -11,9 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NativeLibraryTest {
 
-  /** As Linux tells it: a process that is killed can leave no file that has lost its name already. */
+  /** The file is unlinked while it is mapped, so a killed process leaves nothing behind. */
   @Test
-  void theUnpackedLibraryIsGoneWhileItIsInUse() throws Exception {
+  void unpackedLibraryIsDeletedAfterLoad() throws Exception {
     NativeLibrary.load();
 
     assertThat(Files.readAllLines(Path.of("/proc/self/maps"))).filteredOn(line -> line.contains("librocksdbjni"))
@@ -21,7 +21,7 @@ class NativeLibraryTest {
   }
 
   @Test
-  void aPlaceThatCannotBeUnpackedToIsNamedWithTheWayOut(@TempDir Path directory) {
+  void unpackFailureNamesDirectoryAndFix(@TempDir Path directory) {
     Path missing = directory.resolve("missing");
 
     assertThatThrownBy(() -> NativeLibrary.load(missing)).isInstanceOf(IOException.class)

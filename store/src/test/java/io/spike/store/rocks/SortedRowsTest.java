@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What can be derived anew is never in the way: damage is told, not taken for what is not there, and ends with what was damaged. */
+/**
+ * Derived data can always be rebuilt: damage is reported, is never mistaken for an absent row, and is cleared with the
+ * rows.
+ */
 class SortedRowsTest {
 
   private static final byte[] KEY = {1};
@@ -40,7 +43,7 @@ class SortedRowsTest {
   }
 
   @Test
-  void aScanEndsWithItsPrefixWhateverBytesThatEndsWith() throws Exception {
+  void prefixScanHandlesTrailingFfBytes() throws Exception {
     List<byte[]> keys = List.of(new byte[]{2}, new byte[]{2, -1}, new byte[]{2, -1, 5}, new byte[]{3},
         new byte[]{-1, -1});
     try (SortedRows rows = SortedRows.open(directory)) {
@@ -54,7 +57,7 @@ class SortedRowsTest {
   }
 
   @Test
-  void aRowThatCannotBeReadIsNotTakenForOneThatIsNotThere() throws Exception {
+  void unreadableRowIsNotTreatedAsAbsent() throws Exception {
     Path table = table();
     byte[] turned = Files.readAllBytes(table);
     turned[20] ^= 1;
@@ -72,9 +75,9 @@ class SortedRowsTest {
     }
   }
 
-  /** The library would read memory that is free, and end the process. */
+  /** Otherwise RocksDB would read freed memory and crash the process. */
   @Test
-  void whoReadsWhileItIsClosedReadsOnAndWhoComesLaterIsRefused() throws Exception {
+  void closeWaitsForReadersAndRejectsNewOnes() throws Exception {
     SortedRows rows = SortedRows.open(directory);
     Semaphore reading = new Semaphore(0);
     Semaphore goOn = new Semaphore(0);
@@ -103,7 +106,7 @@ class SortedRowsTest {
   }
 
   @Test
-  void whatCannotBeOpenedForDamageBeginsAnew() throws Exception {
+  void damagedDatabaseIsRecreatedOnOpen() throws Exception {
     Files.delete(table());
     try (SortedRows rows = SortedRows.open(directory)) {
       assertThat(rows.get(KEY)).isNull();

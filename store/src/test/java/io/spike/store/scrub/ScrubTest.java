@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A scrub sees every byte that replicas have in common. */
+/** A scrub covers every byte that replicas have in common. */
 class ScrubTest {
 
   private static final long FAST = 1L << 40;
@@ -33,7 +33,7 @@ class ScrubTest {
   Path directory;
 
   @Test
-  void replicasOfTheSameLogHashTheSameInRangesOfAnySize() throws Exception {
+  void replicasHashIdenticallyAtAnyRangeSize() throws Exception {
     try (StoreFixture f = history("live"); EventStore other = EventStore.open(directory.resolve("other"))) {
       for (StoreFixture.Applied applied : f.raftLog) {
         other.replica().apply(applied.at(), applied.batch());
@@ -47,7 +47,7 @@ class ScrubTest {
 
   @ParameterizedTest
   @EnumSource(value = Family.class, names = "META", mode = EnumSource.Mode.EXCLUDE)
-  void oneOtherByteInAnyFamilyIsSeen(Family family) throws Exception {
+  void changedByteInAnyFamilyIsDetected(Family family) throws Exception {
     List<String> sound;
     try (StoreFixture f = history("live")) {
       sound = pass(f.store, 1 << 24);
@@ -68,7 +68,7 @@ class ScrubTest {
   }
 
   @Test
-  void anEntryThatIsNotWhatTheMerkleTreeSaysIsNamed() throws Exception {
+  void entryNotMatchingMerkleTreeIsReported() throws Exception {
     try (StoreFixture f = history("live")) {
       assertThat(hash(freeze(f.store)).fault()).isEmpty();
     }
@@ -88,7 +88,7 @@ class ScrubTest {
   }
 
   @Test
-  void whatIsWrittenLaterIsNotSeen() throws Exception {
+  void frozenRowsIgnoreLaterWrites() throws Exception {
     try (StoreFixture f = history("live")) {
       FrozenRows rows = freeze(f.store);
       byte[] before = hash(rows).hash();
@@ -101,7 +101,7 @@ class ScrubTest {
   }
 
   @Test
-  void rewritingFilesWaitsForWhoeverReadsRowsOfBefore() throws Exception {
+  void compactionWaitsForFrozenRows() throws Exception {
     try (StoreFixture f = history("live")) {
       FrozenRows rows = freeze(f.store);
       Thread rewriting = Thread.ofVirtual().start(() -> {
@@ -121,7 +121,7 @@ class ScrubTest {
   }
 
   @Test
-  void aRangeThatCannotBeReadInTimeIsGivenUpAndOneWhoseStoreIsGoneFails() throws Exception {
+  void slowRangeIsAbandonedAndClosedStoreThrows() throws Exception {
     FrozenRows rows;
     try (StoreFixture f = history("live")) {
       rows = freeze(f.store);
@@ -131,7 +131,7 @@ class ScrubTest {
     assertThatThrownBy(() -> Scrub.hash(gone, ALL, new Pace(FAST, 60))).isInstanceOf(IllegalStateException.class);
   }
 
-  /** Hashes of consecutive ranges over everything, as text. */
+  /** The hashes of consecutive ranges that cover the whole store, in hex. */
   private static List<String> pass(EventStore store, int limit) throws InterruptedException {
     List<String> hashes = new ArrayList<>();
     try (FrozenRows rows = freeze(store)) {

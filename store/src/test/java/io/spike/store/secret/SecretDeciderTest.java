@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** SPIKE's rules for versions, as its state layer has them, case by case. */
+/** The versioning rules of SPIKE's state layer, case by case. */
 class SecretDeciderTest {
 
   private static final Refusal UNKNOWN = new Refusal.SecretUnknown();
@@ -41,19 +41,19 @@ class SecretDeciderTest {
   // ---- put
 
   @Test
-  void theFirstWriteIsVersionOne() {
+  void firstWriteIsVersionOne() {
     write(1);
     assertThat(state()).isEqualTo("current=1 oldest=1 [1]");
   }
 
   @Test
-  void aWriteBeyondTheLimitDropsTheLowestVersions() {
+  void writeBeyondLimitDropsOldestVersions() {
     write(4, 3);
     assertThat(state()).isEqualTo("current=4 oldest=2 [2, 3, 4]");
   }
 
   @Test
-  void hiddenVersionsCountAgainstTheLimit() {
+  void deletedVersionsCountAgainstLimit() {
     write(3, 3);
     delete(2L);
     write(1, 3);
@@ -61,7 +61,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void aNumberIsNeverGivenTwice() {
+  void versionNumberIsNeverReused() {
     write(3);
     delete(3L);
     assertThat(state()).isEqualTo("current=2 oldest=1 [1, 2, -3]");
@@ -70,7 +70,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void aWriteAfterAllVersionsWereHiddenKeepsOldestAtNone() {
+  void writeAfterDeletingAllKeepsOldestAtZero() {
     write(1);
     delete();
     write(1);
@@ -78,14 +78,14 @@ class SecretDeciderTest {
   }
 
   @Test
-  void theLimitIsFixedByTheFirstWrite() {
+  void firstWriteFixesVersionLimit() {
     write(1, 2);
     write(3, 10);
     assertThat(state()).isEqualTo("current=4 oldest=3 [3, 4]");
   }
 
   @Test
-  void anExpectedVersionMustBeTheLiveOne() {
+  void expectedVersionMustBeCurrent() {
     write(2);
     assertThat(refusal(SecretDecider.write(secret, new SecretCommand.WriteSecret(OptionalLong.of(1), 10))))
         .isEqualTo(new Refusal.VersionConflict(2));
@@ -99,7 +99,7 @@ class SecretDeciderTest {
   // ---- delete
 
   @Test
-  void deletingNothingInParticularHidesTheCurrentVersion() {
+  void deleteDefaultsToCurrentVersion() {
     write(2);
     delete();
     assertThat(state()).isEqualTo("current=1 oldest=1 [1, -2]");
@@ -108,7 +108,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void zeroIsResolvedBeforeAnythingIsHidden() {
+  void versionZeroResolvesBeforeDeleting() {
     write(3);
     delete(3L, 0L);
     assertThat(state()).isEqualTo("current=2 oldest=1 [1, 2, -3]");
@@ -122,7 +122,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void deletingWithNothingLiveChangesNothing() {
+  void deleteWithoutLiveVersionChangesNothing() {
     write(1);
     delete();
     delete();
@@ -130,7 +130,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void anAlreadyHiddenVersionGetsTheNewTime() {
+  void repeatedDeleteUpdatesDeletionTime() {
     write(2);
     delete(1L);
     long first = deleted(1);
@@ -139,7 +139,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void onlyHidingTheCurrentVersionTouchesTheUpdateTime() {
+  void onlyDeletingCurrentVersionChangesUpdateTime() {
     write(2);
     long before = existing().updated();
     delete(1L);
@@ -151,7 +151,7 @@ class SecretDeciderTest {
   // ---- undelete
 
   @Test
-  void undeletingWithALiveCurrentVersionRestoresNothing() {
+  void undeleteWithoutDeletedTargetIsRejected() {
     write(2);
     delete(2L);
     assertThat(undelete()).isEqualTo(NOTHING);
@@ -162,7 +162,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void undeletingNothingInParticularRestoresTheHighestWhenNoneIsLive() {
+  void undeleteDefaultsToHighestWhenNoneIsLive() {
     write(2);
     delete(1L, 2L);
     assertThat(undelete()).isNull();
@@ -173,7 +173,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void restoringAHigherVersionMakesItCurrent() {
+  void undeletingHigherVersionMakesItCurrent() {
     write(3);
     delete(3L, 1L);
     assertThat(undelete(1L)).isNull();
@@ -183,17 +183,17 @@ class SecretDeciderTest {
   }
 
   @Test
-  void whatWasNeverWrittenIsUnknown() {
+  void deleteAndUndeleteRejectUnknownSecret() {
     assertThat(refusal(SecretDecider.delete(null, new SecretCommand.DeleteVersions(List.of())))).isEqualTo(UNKNOWN);
     assertThat(refusal(SecretDecider.undelete(null, new SecretCommand.UndeleteVersions(List.of())))).isEqualTo(UNKNOWN);
   }
 
-  // ---- any history
+  // ---- random histories
 
   /** Any commands in any order: numbers only grow, current is live or none, and the head survives its codec. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void anyHistoryKeepsTheRules(long seed) {
+  void randomHistoryKeepsInvariants(long seed) {
     Random random = new Random(seed);
     long highest = 0;
     write(1, 1 + random.nextInt(5));
@@ -219,7 +219,7 @@ class SecretDeciderTest {
   // ---- destroy
 
   @Test
-  void aDestroyedVersionNeverComesBack() {
+  void destroyedVersionCannotBeUndeleted() {
     write(3);
     destroy(2L);
     assertThat(state()).isEqualTo("current=3 oldest=1 [1, -2, 3]");
@@ -227,7 +227,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void theNextLiveVersionTakesTheDestroyedCurrentOnesPlace() {
+  void destroyingCurrentPromotesPreviousLiveVersion() {
     write(3);
     destroy(0L);
     assertThat(state()).isEqualTo("current=2 oldest=1 [1, 2, -3]");
@@ -236,7 +236,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void hiddenVersionsAreDestroyedTooAndUnknownOnesAreSkipped() {
+  void destroyCoversDeletedVersionsAndSkipsUnknown() {
     write(2);
     delete(1L);
     destroy(1L, 7L, -1L);
@@ -245,7 +245,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void whatIsDestroyedIsNotDestroyedTwice() {
+  void destroyIsIdempotent() {
     write(1);
     destroy(1L);
     long when = existing().version(1).orElseThrow().destroyed();
@@ -256,12 +256,12 @@ class SecretDeciderTest {
   }
 
   @Test
-  void nothingCanBeDestroyedWhereNothingWasWritten() {
+  void destroyRejectsUnknownSecret() {
     assertThat(refusal(SecretDecider.destroy(null, new SecretCommand.DestroyVersions(List.of(1L)), NO_ENTRIES)))
         .isEqualTo(UNKNOWN);
   }
 
-  // ---- given, when
+  // ---- helpers
 
   private void destroy(Long... versions) {
     evolve(SecretDecider.destroy(secret, new SecretCommand.DestroyVersions(Arrays.asList(versions)), NO_ENTRIES));

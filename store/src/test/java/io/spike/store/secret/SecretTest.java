@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class SecretTest {
 
-  /** Every node does it while writes wait, and a secret may have ten thousand versions. */
+  /** This runs on the apply path, and a secret may have ten thousand versions. */
   @Test
-  void anyNumberOfVersionsIsFoundInOneWalk() {
+  void withValuesScansVersionsOnce() {
     int many = 1000;
     AtomicInteger looks = new AtomicInteger();
     List<Version> versions = new AbstractList<>() {

@@ -13,7 +13,7 @@ class TenantPathTest {
   @CsvSource({"db/creds,'',db/creds", "tenants/pepsi/db/creds,pepsi,db/creds", "tenants/p-1//a/,p-1,/a/",
       "tenants2/pepsi/x,'',tenants2/pepsi/x", "a/tenants/pepsi/x,'',a/tenants/pepsi/x", "//a,'',//a",
       "tenants/pepsi/tenants/cola/x,pepsi,tenants/cola/x"})
-  void aPathNamesItsTenantOrBelongsToTheSystem(String full, String tenant, String path) {
+  void pathParsesToTenantOrSystem(String full, String tenant, String path) {
     assertThat(TenantPath.parse(full)).isEqualTo(new TenantPath(tenant, path));
     assertThat(TenantPath.parse(full).full()).isEqualTo(full);
   }
@@ -21,7 +21,7 @@ class TenantPathTest {
   @ParameterizedTest
   @ValueSource(strings = {"tenants", "tenants/", "tenants/pepsi", "tenants/pepsi/", "Tenants/pepsi/x", "TENANTS/a/b",
       "/tenants/pepsi/x", "//tenants/pepsi/x", "tenants//x", "tenants/Pepsi/x", "tenants/-p/x", "tenants/p.q/x"})
-  void whatOnlyLooksLikeATenantIsRefusedByName(String full) {
+  void malformedTenantPathIsRejected(String full) {
     assertThatThrownBy(() -> TenantPath.parse(full)).isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'" + full + "'");
   }

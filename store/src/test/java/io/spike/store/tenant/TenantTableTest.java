@@ -16,9 +16,9 @@ class TenantTableTest {
     return Tenant.created(number, 1, 1, 1, last, last);
   }
 
-  /** Numbers may have gaps of any size: older logs took whatever was larger than the last one. */
+  /** Numbers may have gaps of any size, because older logs accepted any number above the last. */
   @Test
-  void itHoldsWhatAMapHoldsInTheOrderOfNumbersAndOlderTablesStayAsTheyWere() {
+  void tableBehavesAsPersistentSortedMap() {
     Random random = new Random(25);
     TenantTable table = TenantTable.of(Map.of());
     TreeMap<Integer, Tenant> expected = new TreeMap<>();
@@ -41,7 +41,7 @@ class TenantTableTest {
   }
 
   @Test
-  void aChangeOfOneOfTenThousandTakesAsMuchMemoryAsOfOneOfTen() {
+  void updateAllocationIsIndependentOfSize() {
     assertThat(bytesOfAChange(10_000)).isEqualTo(bytesOfAChange(10)).isLessThan(4096);
   }
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What kill -9 would leave of a directory now: its files without anything that a process still holds in memory. */
+/** Copies a directory as {@code kill -9} would leave it: its files, without anything still held in memory. */
 public final class CrashImage {
 
   private CrashImage() {}
@@ -29,7 +29,7 @@ public final class CrashImage {
     Map<Path, Long> sizes = new TreeMap<>();
     try (Stream<Path> all = Files.walk(root)) {
       for (Path path : (Iterable<Path>) all::iterator) {
-        // RocksDB's diary tells nothing of its state.
+        // RocksDB's info log is not part of its state.
         if (!path.getFileName().toString().startsWith("LOG")) {
           sizes.put(root.relativize(path), Files.isDirectory(path) ? -1 : Files.size(path));
         }

@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** An initialized, unsealed store without a cluster: what it is given goes straight to apply, and is kept for replay. */
+/** An initialized, unsealed store without a cluster. Proposals are applied directly and recorded for replay. */
 public final class StoreFixture implements AutoCloseable {
 
   public static final Caller ALICE = new Caller("spiffe://spike.ist/spike/pilot/role/superuser", "superuser",
@@ -38,7 +38,7 @@ public final class StoreFixture implements AutoCloseable {
   public final EventStore store;
   public final List<Applied> raftLog = new ArrayList<>();
   private final byte[] root = Crypto.random(32);
-  /** The leader's clock; tests move it. */
+  /** The leader's clock, which tests may advance. */
   public long clock = START;
   private long index;
   private int requests;
@@ -55,14 +55,14 @@ public final class StoreFixture implements AutoCloseable {
     return fixture;
   }
 
-  /** The same, with every change of its files seen by {@code watch}. */
+  /** Like {@link #initialized(Path)}, but reports every file change to {@code watch}. */
   public static StoreFixture initialized(Path directory, DiskWatch watch) {
     StoreFixture fixture = uninitialized(directory, watch);
     fixture.initialize();
     return fixture;
   }
 
-  /** A store before *Initialized*. */
+  /** A store that has not been initialized. */
   public static StoreFixture uninitialized(Path directory) {
     return uninitialized(directory, DiskWatch.NONE);
   }
@@ -81,7 +81,7 @@ public final class StoreFixture implements AutoCloseable {
     accept(store.control().distributed(ALICE, 1));
   }
 
-  /** An encrypted *Initialize* under this fixture's root key and a fresh cluster id. */
+  /** An initialization proposal under this fixture's root key, with a new cluster ID. */
   public byte[] initializeProposal() {
     try (RootKey key = new RootKey(SecretBytes.copyOf(root), Crypto.random(16), 1)) {
       return ClusterProposals.initialize(key, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
@@ -89,7 +89,6 @@ public final class StoreFixture implements AutoCloseable {
     }
   }
 
-  /** The root key's bytes. */
   public byte[] rootKey() {
     return root.clone();
   }
@@ -126,7 +125,7 @@ public final class StoreFixture implements AutoCloseable {
     throw new AssertionError("refused: " + outcome);
   }
 
-  /** Applies one proposal that must be refused, for this reason, and leave everything as it was. */
+  /** Applies one proposal that must be rejected for this reason and leave the state unchanged. */
   public void refuse(byte[] proposal, Refusal reason) {
     byte[] before = store.state().root();
     Outcome outcome = apply(proposal).getFirst();
@@ -136,17 +135,17 @@ public final class StoreFixture implements AutoCloseable {
     }
   }
 
-  /** Encrypts a wish in a tenant under a fresh request id. */
+  /** Encrypts a mutation in a tenant under a new request ID. */
   public byte[] encrypt(int tenant, Mutation mutation) {
     return encrypt(tenant, "request-" + ++requests, mutation);
   }
 
-  /** Encrypts a wish under a given request id. */
+  /** Encrypts mutations under the given request ID. */
   public byte[] encrypt(int tenant, String requestId, Mutation... mutations) {
     return store.requests().encrypt(tenant, ALICE, requestId, clock + FIVE_MINUTES, store.state(), List.of(mutations));
   }
 
-  /** A wish to write {@code json} at {@code path}. */
+  /** A mutation that writes {@code json} at {@code path}. */
   public static Mutation write(String path, String json) {
     return Mutation.of(path, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
         json.getBytes(StandardCharsets.UTF_8));
@@ -163,7 +162,7 @@ public final class StoreFixture implements AutoCloseable {
     return store.tenants().number(name).orElseThrow();
   }
 
-  /** Has all values pruned that no reader was given for the history time, as a leader does: from where it was the last time. */
+  /** Prunes all values that are past the history retention period, resuming from the last call, as a leader does. */
   public void prune() {
     long end = store.prunable().end(store.state());
     while (pruned < end) {
@@ -174,7 +173,7 @@ public final class StoreFixture implements AutoCloseable {
     }
   }
 
-  /** The live value at a version, 0 for the current one; empty text when there is none. */
+  /** The value of a live version (0 for the current one), or an empty string if there is none. */
   public String value(int tenant, String path, long version) {
     return store.secrets().find(tenant, path).flatMap(s -> s.live(version)).flatMap(store.secrets()::value)
         .map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
