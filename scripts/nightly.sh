@@ -81,7 +81,7 @@ step faults tests chaos-tests 'io.spike.chaos.*IT' -Dspike.chaos.nightly=true -D
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"
 step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soak"
 step lost-disks scripts/chaos.sh --scenario lost-disks --runs 20 --rate 20 --output "$work/soak"
-step histories tests store RandomHistoryIT,KilledAnywhereIT,DamagedFilesIT -Dspike.property.commands=100000 \
+step histories tests store RandomHistoryIT,CrashRecoveryIT,DamagedFilesIT -Dspike.property.commands=100000 \
   -Dspike.property.seeds=1,2,"$(date +%s)" -Dspike.kill.images=20 -Dspike.damage.bits=40
 step raft-files tests raft DamagedRaftFilesIT -Dspike.damage.bits=40
 step reads tests raft Invariant05LinearizableReadsIT,ReadsDuringReplacementIT -Dspike.reads.rounds=20

@@ -494,10 +494,10 @@ class SpikeClientTest {
 
   @Test
   void refusedConnectionErrorNamesAddress() throws IOException {
-    URI nobody = closedPort();
-    SpikeException failure = failureOf(() -> client(Duration.ofMillis(200), nobody).list());
+    URI closed = closedPort();
+    SpikeException failure = failureOf(() -> client(Duration.ofMillis(200), closed).list());
     assertThat(failure.outcomeUnknown()).isFalse();
-    assertThat(failure).hasMessage(nobody.getAuthority() + " refused the connection");
+    assertThat(failure).hasMessage(closed.getAuthority() + " refused the connection");
   }
 
   @ParameterizedTest

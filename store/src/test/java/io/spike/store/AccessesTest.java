@@ -79,7 +79,7 @@ class AccessesTest {
   /** Spooled records stay readable across rotations, and no new record is encrypted under a key that may be retired. */
   @Test
   void tenantKeyRotationKeepsSpooledAndLoggedRecords() throws Exception {
-    byte[] waiting = f.store.accesses().encrypt("pepsi", record("waited")).encrypted();
+    byte[] pending = f.store.accesses().encrypt("pepsi", record("waited")).encrypted();
     long recorded = f.accept(frame(pepsi, 1, "a")).sequence();
     byte[] old = frame(pepsi, 2, "b");
     f.accept(f.encrypt(0, new TenantMutation.RotateTenantKey(pepsi, "pepsi", 2)));
@@ -94,18 +94,18 @@ class AccessesTest {
     f.unseal(f.store);
     assertThat(Payload.epoch(f.store.log().payload(recorded, Part.VALUE).orElseThrow())).isEqualTo(2);
     assertThat(requests(recorded)).containsExactly("a");
-    assertThat(f.store.accesses().decrypt(pepsi, waiting)).isEqualTo(record("waited").encode());
+    assertThat(f.store.accesses().decrypt(pepsi, pending)).isEqualTo(record("waited").encode());
   }
 
   @Test
   void spooledRecordIsTenantBoundAndAuthenticated() {
     Accesses.EncryptedRecord encrypted = f.store.accesses().encrypt("pepsi", record("r"));
-    byte[] waiting = encrypted.encrypted();
+    byte[] pending = encrypted.encrypted();
     assertThat(encrypted.tenant()).isEqualTo(pepsi);
-    assertThat(new String(waiting, ISO_8859_1)).doesNotContain("spiffe", "cipher");
-    assertThatThrownBy(() -> f.store.accesses().decrypt(0, waiting)).isInstanceOf(UnopenableException.class);
-    for (int i = 0; i < waiting.length; i++) {
-      byte[] changed = waiting.clone();
+    assertThat(new String(pending, ISO_8859_1)).doesNotContain("spiffe", "cipher");
+    assertThatThrownBy(() -> f.store.accesses().decrypt(0, pending)).isInstanceOf(UnopenableException.class);
+    for (int i = 0; i < pending.length; i++) {
+      byte[] changed = pending.clone();
       changed[i] ^= 1;
       assertThatThrownBy(() -> f.store.accesses().decrypt(pepsi, changed)).isInstanceOf(UnopenableException.class);
     }
@@ -115,26 +115,26 @@ class AccessesTest {
   @Test
   void recordWrittenWhileSealedIsReadableAfterUnseal() throws Exception {
     f.store.unsealing().seal();
-    Accesses.EncryptedRecord waiting = f.store.accesses().encrypt("", record("sealed"));
-    assertThat(waiting.tenant()).isZero();
+    Accesses.EncryptedRecord pending = f.store.accesses().encrypt("", record("sealed"));
+    assertThat(pending.tenant()).isZero();
     assertThatThrownBy(() -> f.store.accesses().encrypt("pepsi", record("sealed")))
         .as("the tenant could not see the record")
         .isInstanceOf(SealedException.class);
-    assertThat(new String(waiting.encrypted(), ISO_8859_1)).doesNotContain("spiffe", "cipher");
-    assertThatThrownBy(() -> f.store.accesses().decrypt(0, waiting.encrypted())).isInstanceOf(SealedException.class);
+    assertThat(new String(pending.encrypted(), ISO_8859_1)).doesNotContain("spiffe", "cipher");
+    assertThatThrownBy(() -> f.store.accesses().decrypt(0, pending.encrypted())).isInstanceOf(SealedException.class);
     f.unseal(f.store);
-    assertThat(f.store.accesses().decrypt(0, waiting.encrypted())).isEqualTo(record("sealed").encode());
-    byte[] changed = waiting.encrypted();
+    assertThat(f.store.accesses().decrypt(0, pending.encrypted())).isEqualTo(record("sealed").encode());
+    byte[] changed = pending.encrypted();
     changed[changed.length - 1] ^= 1;
     assertThatThrownBy(() -> f.store.accesses().decrypt(0, changed)).isInstanceOf(UnopenableException.class);
   }
 
   @Test
   void recordsAreAcceptedWhileSealedAndReplayConsistently() throws IOException {
-    byte[] underWay = frame(pepsi, 1, "a", "b", "c");
+    byte[] inFlight = frame(pepsi, 1, "a", "b", "c");
     f.accept(f.store.control().seal(StoreFixture.ALICE));
-    f.accept(underWay);
-    f.refuse(underWay, new Refusal.NothingNew());
+    f.accept(inFlight);
+    f.refuse(inFlight, new Refusal.NothingNew());
     assertThatThrownBy(() -> frame(pepsi, 4, "d")).isInstanceOf(SealedException.class);
     LogState state = f.store.state();
     assertThat(EventLogReplay.replay(f.store.log(), state.sequence(), directory.resolve("scratch")).digest())

@@ -54,10 +54,10 @@ class BackupsTest {
     return file.toByteArray();
   }
 
-  private static List<byte[]> parts(byte[] file) throws Exception {
-    List<byte[]> parts = new ArrayList<>();
-    BackupFile.read(new ByteArrayInputStream(file), (_, proposal) -> parts.add(proposal));
-    return parts;
+  private static List<byte[]> chunks(byte[] file) throws Exception {
+    List<byte[]> chunks = new ArrayList<>();
+    BackupFile.read(new ByteArrayInputStream(file), (_, proposal) -> chunks.add(proposal));
+    return chunks;
   }
 
   @Test
@@ -76,7 +76,7 @@ class BackupsTest {
       Backups.fill(one.replica(), new ByteArrayInputStream(file));
       // A different split into Raft entries, with every chunk duplicated.
       List<byte[]> all = new ArrayList<>();
-      parts(file).forEach(part -> all.addAll(List.of(part, part)));
+      chunks(file).forEach(chunk -> all.addAll(List.of(chunk, chunk)));
       two.replica().apply(new RaftPosition(3, 7), BatchFrame.encode(0, all));
 
       assertThat(one.state().root()).isEqualTo(two.state().root());
@@ -97,22 +97,22 @@ class BackupsTest {
 
   @Test
   void partialRestoreResumesAfterRestart() throws Exception {
-    Path place = directory.resolve("restarted");
+    Path path = directory.resolve("restarted");
     try (StoreFixture live = ready(directory.resolve("live"))) {
       live.put(0, "a", "{}");
-      List<byte[]> parts = parts(backup(live));
+      List<byte[]> chunks = chunks(backup(live));
       byte[] root;
-      try (EventStore half = EventStore.open(place)) {
-        half.replica().apply(new RaftPosition(1, 0), BatchFrame.encode(0, parts.subList(0, 2)));
+      try (EventStore half = EventStore.open(path)) {
+        half.replica().apply(new RaftPosition(1, 0), BatchFrame.encode(0, chunks.subList(0, 2)));
       }
-      try (EventStore rest = EventStore.open(place)) {
+      try (EventStore rest = EventStore.open(path)) {
         assertThat(rest.state().cluster()).isNull();
         // The first chunks are repeated and recognized.
-        rest.replica().apply(new RaftPosition(1, 1), BatchFrame.encode(0, parts));
+        rest.replica().apply(new RaftPosition(1, 1), BatchFrame.encode(0, chunks));
         root = rest.state().root();
         assertThat(rest.state().position().clusterEpoch()).isEqualTo(2);
       }
-      try (EventStore again = EventStore.open(place)) {
+      try (EventStore again = EventStore.open(path)) {
         assertThat(again.state().root()).isEqualTo(root);
         live.unseal(again);
         assertThat(again.secrets().paths("", again.state())).containsExactly("a");
@@ -125,16 +125,16 @@ class BackupsTest {
     try (StoreFixture live = ready(directory.resolve("live"));
         StoreFixture empty = StoreFixture.uninitialized(directory.resolve("empty"))) {
       live.put(0, "a", "{}");
-      List<byte[]> parts = parts(backup(live));
-      List<byte[]> others = parts(backup(live));
-      live.refuse(parts.getFirst(), new Refusal.Malformed());
-      empty.refuse(parts.get(1), new Refusal.NothingNew());
-      empty.accept(parts.getFirst());
+      List<byte[]> chunks = chunks(backup(live));
+      List<byte[]> others = chunks(backup(live));
+      live.refuse(chunks.getFirst(), new Refusal.Malformed());
+      empty.refuse(chunks.get(1), new Refusal.NothingNew());
+      empty.accept(chunks.getFirst());
       empty.refuse(empty.initializeProposal(), new Refusal.NotReady());
       empty.refuse(others.get(1), new Refusal.AlreadyInitialized());
-      empty.refuse(parts.getLast(), new Refusal.NothingNew());
-      for (byte[] part : parts) {
-        empty.accept(part);
+      empty.refuse(chunks.getLast(), new Refusal.NothingNew());
+      for (byte[] chunk : chunks) {
+        empty.accept(chunk);
       }
       assertThat(empty.store.state().position().clusterEpoch()).isEqualTo(2);
       empty.refuse(empty.initializeProposal(), new Refusal.AlreadyInitialized());
@@ -148,12 +148,12 @@ class BackupsTest {
         StoreFixture second = StoreFixture.uninitialized(directory.resolve("second"))) {
       String original = live.store.replica().origin().orElseThrow();
       live.put(0, "a", "{}");
-      List<byte[]> parts = parts(backup(live));
+      List<byte[]> chunks = chunks(backup(live));
       assertThat(first.store.replica().origin()).isEmpty();
 
-      parts.forEach(first::accept);
+      chunks.forEach(first::accept);
       second.clock += Duration.ofMillis(1).toNanos();
-      parts.forEach(second::accept);
+      chunks.forEach(second::accept);
 
       assertThat(live.store.replica().origin()).contains(original);
       assertThat(List.of(original, first.store.replica().origin().orElseThrow(),
@@ -169,11 +169,11 @@ class BackupsTest {
       for (int at = 0; at < file.length; at += 1 + file.length / 200) {
         byte[] changed = file.clone();
         changed[at] ^= 1;
-        assertThatThrownBy(() -> parts(changed)).as("byte %d", at).isInstanceOf(DamagedException.class);
+        assertThatThrownBy(() -> chunks(changed)).as("byte %d", at).isInstanceOf(DamagedException.class);
         byte[] cut = Arrays.copyOf(file, at);
-        assertThatThrownBy(() -> parts(cut)).as("%d bytes", at).isInstanceOf(DamagedException.class);
+        assertThatThrownBy(() -> chunks(cut)).as("%d bytes", at).isInstanceOf(DamagedException.class);
       }
-      assertThatThrownBy(() -> parts(Arrays.copyOf(file, file.length + 1))).isInstanceOf(DamagedException.class);
+      assertThatThrownBy(() -> chunks(Arrays.copyOf(file, file.length + 1))).isInstanceOf(DamagedException.class);
     }
   }
 
@@ -234,15 +234,15 @@ class BackupsTest {
             ShareCommitments.of(live.store.state().initialized().clusterId(), HoldersKey.EPOCH, 1, List.of(key)),
             key)));
       }
-      assertRuledOut(live, then, "TenantKeysMoved");
+      assertNotRestorable(live, then, "TenantKeysMoved");
       then = live.store.state().sequence();
       live.accept(live.encrypt(0, Mutation.of("erased", new TenantEvent.TenantErased(erased))));
       live.accept(erasure(live, erased).orElseThrow());
-      assertRuledOut(live, then, "TenantKeysErased");
+      assertNotRestorable(live, then, "TenantKeysErased");
       for (Optional<byte[]> step = erasure(live, erased); step.isPresent(); step = erasure(live, erased)) {
         live.accept(step.get());
       }
-      assertRuledOut(live, then, "TenantPayloadsErased");
+      assertNotRestorable(live, then, "TenantPayloadsErased");
     }
   }
 
@@ -251,12 +251,12 @@ class BackupsTest {
         StoreFixture.ALICE);
   }
 
-  private void assertRuledOut(StoreFixture live, long position, String by) throws Exception {
-    try (EventStore whole = EventStore.open(directory.resolve("before-" + by))) {
+  private void assertNotRestorable(StoreFixture live, long position, String entryKind) throws Exception {
+    try (EventStore whole = EventStore.open(directory.resolve("before-" + entryKind))) {
       Backups.fill(whole.replica(), new ByteArrayInputStream(backup(live)));
-      assertThatThrownBy(() -> LogCopy.before(whole.log(), position, directory.resolve("scratch-" + by)).close())
+      assertThatThrownBy(() -> LogCopy.before(whole.log(), position, directory.resolve("scratch-" + entryKind)).close())
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("entry " + live.store.state().sequence() + " (" + by + ")");
+          .hasMessageContaining("entry " + live.store.state().sequence() + " (" + entryKind + ")");
     }
   }
 

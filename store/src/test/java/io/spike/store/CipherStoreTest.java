@@ -57,22 +57,22 @@ class CipherStoreTest {
 
   @Test
   void importedKeyOnlyDecryptsForItsTenant() {
-    byte[] theirs = Crypto.random(32);
+    byte[] imported = Crypto.random(32);
     byte[] older = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
-        var key = SecretBytes.copyOf(theirs);
+        var key = SecretBytes.copyOf(imported);
         var olderKey = SecretBytes.copyOf(older)) {
       int pepsi = f.createTenant("pepsi");
       byte[] blob = Crypto.encrypt(key, new byte[0], TEXT);
       byte[] olderBlob = Crypto.encrypt(olderKey, new byte[0], TEXT);
       assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).isEmpty();
       f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", older)));
-      f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", theirs)));
+      f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", imported)));
       for (int round = 0; round < 2; round++) {
         assertThat(f.store.keys().cipherKeys(pepsi).decrypt(blob, 0)).hasValue(TEXT);
         assertThat(f.store.keys().cipherKeys(pepsi).decrypt(olderBlob, 0)).hasValue(TEXT);
-        assertThat(f.store.keys().cipherKeys(pepsi).hasImported(theirs)).isTrue();
-        assertThat(f.store.keys().cipherKeys(0).hasImported(theirs)).isFalse();
+        assertThat(f.store.keys().cipherKeys(pepsi).hasImported(imported)).isTrue();
+        assertThat(f.store.keys().cipherKeys(0).hasImported(imported)).isFalse();
         assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
         byte[] ours = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
         assertThatThrownBy(() -> Crypto.decrypt(key, new byte[0], ours, 0)).as("encrypted under the tenant's own key")
@@ -85,11 +85,11 @@ class CipherStoreTest {
 
   @Test
   void rotationEncryptsWithNewKeyAndDecryptsWithAll() {
-    byte[] theirs = Crypto.random(32);
+    byte[] imported = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
-        var key = SecretBytes.copyOf(theirs)) {
+        var key = SecretBytes.copyOf(imported)) {
       int pepsi = f.createTenant("pepsi");
-      f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", theirs)));
+      f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", imported)));
       List<byte[]> blobs = new ArrayList<>(List.of(Crypto.encrypt(key, new byte[0], TEXT)));
       for (int epoch = 1; epoch <= 4; epoch++) {
         blobs.add(f.store.keys().cipherKeys(pepsi).encrypt(TEXT));
@@ -123,11 +123,11 @@ class CipherStoreTest {
       f.accept(f.store.tenantRotation().proposeRetirement(0, StoreFixture.ALICE).orElseThrow());
       RootRotationTest.rotateRoot(f, 1);
       f.store.unsealing().seal();
-      RootRotationTest.unsealByNext(f.store);
+      RootRotationTest.unsealWithNextKey(f.store);
       f.accept(f.encrypt(0, new TenantMutation.RotateCipherKey(0, "", 3)));
       byte[] third = f.store.keys().cipherKeys(0).encrypt(TEXT);
       f.store.unsealing().seal();
-      RootRotationTest.unsealByNext(f.store);
+      RootRotationTest.unsealWithNextKey(f.store);
       assertThat(List.of(first, second, third)).allSatisfy(
           blob -> assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).hasValue(TEXT));
     }
@@ -139,7 +139,7 @@ class CipherStoreTest {
     try (RootKey root = new RootKey(SecretBytes.copyOf(f.rootKey()), f.store.state().initialized().clusterId(), 1)) {
       f.store.log().keys((sequence, stored) -> {
         KeyRows.read(f.store.log(), sequence, stored).stream()
-            .filter(key -> key.type() == WrappedKey.Type.CIPHER && key.tenant() == tenant && opens(root, key, blob))
+            .filter(key -> key.type() == WrappedKey.Type.CIPHER && key.tenant() == tenant && canDecrypt(root, key, blob))
             .forEach(key -> epochs.add(key.keyEpoch()));
         return true;
       });
@@ -148,7 +148,7 @@ class CipherStoreTest {
     return epochs.getFirst();
   }
 
-  private static boolean opens(RootKey root, WrappedKey wrapped, byte[] blob) {
+  private static boolean canDecrypt(RootKey root, WrappedKey wrapped, byte[] blob) {
     try (SecretBytes key = root.unwrap(wrapped)) {
       return Crypto.decrypt(key, new byte[0], blob, 0).length == TEXT.length;
     } catch (UnopenableException _) {
@@ -170,23 +170,23 @@ class CipherStoreTest {
 
   @Test
   void systemTenantCanImportKeys() {
-    byte[] theirs = Crypto.random(32);
+    byte[] imported = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
-        var key = SecretBytes.copyOf(theirs)) {
-      long sequence = f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(0, "", theirs))).sequence();
+        var key = SecretBytes.copyOf(imported)) {
+      long sequence = f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(0, "", imported))).sequence();
       assertThat(f.store.keys().cipherKeys(0).decrypt(Crypto.encrypt(key, new byte[0], TEXT), 0)).hasValue(TEXT);
       assertThat(f.store.state().tenants().get(0)).hasFieldOrPropertyWithValue("last", sequence);
       assertThat(f.store.history().descriptor(sequence)).hasValueSatisfying(
-          told -> assertThat(told.actor()).isEqualTo(StoreFixture.ALICE.spiffeId()));
+          descriptor -> assertThat(descriptor.actor()).isEqualTo(StoreFixture.ALICE.spiffeId()));
     }
   }
 
   @Test
   void retriedImportCreatesOneEntry() {
-    byte[] theirs = Crypto.random(32);
+    byte[] imported = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      long first = f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", theirs))).sequence();
-      assertThat(f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", theirs))).sequence())
+      long first = f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", imported))).sequence();
+      assertThat(f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", imported))).sequence())
           .isEqualTo(first);
       assertThat(
           f.apply(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", Crypto.random(32)))).getFirst()

@@ -74,11 +74,11 @@ class ErasureTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       long written = f.store.state().sequence();
-      byte[] underWay = f.encrypt(0, "once", Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L))));
+      byte[] inFlight = f.encrypt(0, "once", Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L))));
       for (int version = 2; version <= 11; version++) {
         f.put(0, "db", "{}");
       }
-      long destroyed = f.accept(underWay).sequence();
+      long destroyed = f.accept(inFlight).sequence();
       assertThat(f.store.log().holds(written, Part.VALUE)).isFalse();
       Outcome.Accepted again = f
           .accept(f.encrypt(0, "once", Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
@@ -111,10 +111,10 @@ class ErasureTest {
   }
 
   private static boolean isIn(Path directory, byte[] bytes) throws IOException {
-    String wanted = new String(bytes, StandardCharsets.ISO_8859_1);
+    String needle = new String(bytes, StandardCharsets.ISO_8859_1);
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(wanted)) {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(needle)) {
           return true;
         }
       }

@@ -119,18 +119,18 @@ class EventStoreTest {
   void outcomeIsReportedEarlyUnlessPermissionsChange() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long before = f.store.state().sequence();
-      List<Long> told = new ArrayList<>();
+      List<Long> notified = new ArrayList<>();
       List<byte[]> put = List.of(f.encrypt(0, StoreFixture.write("db", "{}")));
       f.store.replica().apply(new RaftPosition(2, 100), BatchFrame.encode(f.clock, put),
-          _ -> told.add(f.store.state().sequence()));
-      assertThat(told).containsExactly(before);
+          _ -> notified.add(f.store.state().sequence()));
+      assertThat(notified).containsExactly(before);
       for (byte[] changing : List.of(f.encrypt(0, new TenantMutation.CreateTenant("acme")),
           f.store.control().seal(StoreFixture.ALICE))) {
         f.store.replica().apply(new RaftPosition(2, f.store.state().raft().index() + 1),
-            BatchFrame.encode(f.clock, List.of(changing)), _ -> told.add(0L));
+            BatchFrame.encode(f.clock, List.of(changing)), _ -> notified.add(0L));
       }
       assertThat(f.store.state().sequence()).isEqualTo(before + 3);
-      assertThat(told).hasSize(1);
+      assertThat(notified).hasSize(1);
     }
   }
 

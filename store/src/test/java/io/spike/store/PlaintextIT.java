@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("faults")
 class PlaintextIT {
 
-  private static final int MARK = 16;
+  private static final int MARKER_LENGTH = 16;
   /** The test keeps the marker masked, so that its own copy does not match the search. */
   private static final byte MASK = 0x55;
 
@@ -34,9 +34,9 @@ class PlaintextIT {
   private Path directory = Path.of("");
 
   @ParameterizedTest
-  @ValueSource(ints = {MARK, 5000})
+  @ValueSource(ints = {MARKER_LENGTH, 5000})
   void valueLeavesNoPlaintextOnHeap(int length) throws IOException {
-    byte[] masked = new byte[MARK];
+    byte[] masked = new byte[MARKER_LENGTH];
     RandomGenerator.getDefault().nextBytes(masked);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("store"))) {
       byte[] value = value(masked, length);
@@ -47,28 +47,28 @@ class PlaintextIT {
         assertThat(read).hasSize(length);
         Crypto.wipe(read);
       }
-      assertThat(found(masked)).isZero();
+      assertThat(countInHeapDump(masked)).isZero();
     }
   }
 
   @Test
   void heapSearchFindsRetainedValues() throws IOException {
-    byte[] masked = new byte[MARK];
+    byte[] masked = new byte[MARKER_LENGTH];
     RandomGenerator.getDefault().nextBytes(masked);
-    List<byte[]> left = List.of(value(masked, MARK), value(masked, 5000));
-    assertThat(found(masked)).isEqualTo(left.size());
+    List<byte[]> left = List.of(value(masked, MARKER_LENGTH), value(masked, 5000));
+    assertThat(countInHeapDump(masked)).isEqualTo(left.size());
   }
 
   /** Puts the marker at the end, so that it lands in the last block of any block-wise operation. */
   private static byte[] value(byte[] masked, int length) {
     byte[] value = new byte[length];
-    for (int i = 0; i < MARK; i++) {
-      value[length - MARK + i] = (byte) (masked[i] ^ MASK);
+    for (int i = 0; i < MARKER_LENGTH; i++) {
+      value[length - MARKER_LENGTH + i] = (byte) (masked[i] ^ MASK);
     }
     return value;
   }
 
-  private int found(byte[] masked) throws IOException {
+  private int countInHeapDump(byte[] masked) throws IOException {
     Path dump = directory.resolve("heap.hprof");
     ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).dumpHeap(dump.toString(), false);
     int found = 0;
@@ -76,9 +76,9 @@ class PlaintextIT {
       int matched = 0;
       for (int next = in.read(); next >= 0; next = in.read()) {
         // A random marker is very unlikely to overlap itself.
-        boolean fits = (byte) (next ^ MASK) == masked[matched];
-        matched = fits ? matched + 1 : (byte) (next ^ MASK) == masked[0] ? 1 : 0;
-        if (matched == MARK) {
+        boolean matches = (byte) (next ^ MASK) == masked[matched];
+        matched = matches ? matched + 1 : (byte) (next ^ MASK) == masked[0] ? 1 : 0;
+        if (matched == MARKER_LENGTH) {
           found++;
           matched = 0;
         }

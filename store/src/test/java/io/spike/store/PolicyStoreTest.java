@@ -34,7 +34,7 @@ class PolicyStoreTest {
             PatternForm.FULL).encode());
   }
 
-  private static List<String> told(List<ActivePolicy> policies) {
+  private static List<String> describe(List<ActivePolicy> policies) {
     return policies.stream().map(p -> p + " " + p.sequence() + " " + p.created() + " " + p.updated() + " "
         + p.text().pathPattern() + " " + p.text().permissions()).toList();
   }
@@ -64,8 +64,8 @@ class PolicyStoreTest {
       assertThat(policy.created()).isEqualTo(first);
       assertThat(policy.updated()).isEqualTo(second);
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.DeletePolicy(OptionalLong.empty()))));
-      long anew = f.accept(f.encrypt(0, write("p", "^c$"))).logTime();
-      assertThat(f.store.policies().of(0).policy("p").orElseThrow().created()).isEqualTo(anew);
+      long recreated = f.accept(f.encrypt(0, write("p", "^c$"))).logTime();
+      assertThat(f.store.policies().of(0).policy("p").orElseThrow().created()).isEqualTo(recreated);
       assertThat(f.store.policies().of(0).policy("p").orElseThrow().version()).isEqualTo(3);
     }
   }
@@ -74,8 +74,8 @@ class PolicyStoreTest {
   @Test
   void asOfPoliciesMatchLiveHistoryAcrossSeals() {
     Random random = new Random(21);
-    record Seen(long sequence, List<List<String>> policies) {}
-    List<Seen> history = new ArrayList<>();
+    record Snapshot(long sequence, List<List<String>> policies) {}
+    List<Snapshot> history = new ArrayList<>();
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Integer> tenants = List.of(0, f.createTenant("pepsi"), f.createTenant("coke"));
       for (int i = 0; i < 150; i++) {
@@ -90,14 +90,14 @@ class PolicyStoreTest {
           f.store.unsealing().seal();
           f.unseal(f.store);
         }
-        history.add(new Seen(f.store.state().sequence(),
-            tenants.stream().map(t -> told(f.store.policies().of(t).all())).toList()));
+        history.add(new Snapshot(f.store.state().sequence(),
+            tenants.stream().map(t -> describe(f.store.policies().of(t).all())).toList()));
       }
-      for (Seen seen : history) {
+      for (Snapshot seen : history) {
         Past past = f.store.history().asOf(seen.sequence);
-        assertThat(tenants.stream().map(t -> told(past.policies(t))).toList()).isEqualTo(seen.policies);
+        assertThat(tenants.stream().map(t -> describe(past.policies(t))).toList()).isEqualTo(seen.policies);
         assertThat(
-            tenants.stream().map(t -> told(NAMES.stream().flatMap(name -> past.policy(t, name).stream()).toList()))
+            tenants.stream().map(t -> describe(NAMES.stream().flatMap(name -> past.policy(t, name).stream()).toList()))
                 .toList())
             .isEqualTo(seen.policies);
       }
@@ -125,7 +125,7 @@ class PolicyStoreTest {
             ActivePolicy version = f.store.policies().version(tenant, name, change.version(), newest).orElseThrow();
             for (long at = change.sequence(); at <= until; at++) {
               List<ActivePolicy> then = f.store.history().asOf(at).policy(tenant, name).stream().toList();
-              assertThat(told(then)).isEqualTo(change.deleted() ? List.of() : told(List.of(version)));
+              assertThat(describe(then)).isEqualTo(change.deleted() ? List.of() : describe(List.of(version)));
             }
             assertThat(change.time()).isEqualTo(f.store.log().requireEntry(change.sequence()).header().logTime());
             until = change.sequence() - 1;

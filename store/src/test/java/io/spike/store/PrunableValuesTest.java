@@ -31,21 +31,21 @@ class PrunableValuesTest {
       int pepsi = f.createTenant("pepsi");
       long dropped = put(f, pepsi, "db");
       long hidden = put(f, pepsi, "db");
-      long back = put(f, pepsi, "db");
+      long undeleted = put(f, pepsi, "db");
       long live = LongStream.range(0, 8).map(_ -> put(f, pepsi, "db")).max().orElseThrow();
       long other = put(f, 0, "db");
-      long again = put(f, 0, "db");
+      long deletedAgain = put(f, 0, "db");
       f.accept(f.encrypt(pepsi, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(2L, 3L)))));
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L, 2L)))));
       f.clock += DAY;
       f.accept(f.encrypt(pepsi, Mutation.of("db", new SecretCommand.UndeleteVersions(List.of(3L)))));
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(2L)))));
       f.clock += PruneDecider.HISTORY - DAY;
-      long young = put(f, 0, "db");
+      long recent = put(f, 0, "db");
       long then = f.store.state().sequence();
       f.prune();
-      assertThat(held(f, dropped, hidden, other)).isEmpty();
-      assertThat(held(f, back, live, again, young)).containsExactly(back, live, again, young);
+      assertThat(withValue(f, dropped, hidden, other)).isEmpty();
+      assertThat(withValue(f, undeleted, live, deletedAgain, recent)).containsExactly(undeleted, live, deletedAgain, recent);
       assertThat(f.store.log().entry(then + 1).orElseThrow().event())
           .isEqualTo(new SecretEvent.SecretPruned(List.of(1L), List.of(other)));
       assertThat(f.store.log().entry(then + 2).orElseThrow().event())
@@ -104,7 +104,7 @@ class PrunableValuesTest {
     return f.store.state().sequence();
   }
 
-  private static List<Long> held(StoreFixture f, long... entries) {
+  private static List<Long> withValue(StoreFixture f, long... entries) {
     return LongStream.of(entries).filter(entry -> f.store.log().holds(entry, Part.VALUE)).boxed().toList();
   }
 }

@@ -36,7 +36,7 @@ class RootRotationTest {
 
   private static final byte[] TEXT = "spike".getBytes(UTF_8);
   private static final byte[] NEXT = Crypto.random(32);
-  private static final byte[] THEIRS = Crypto.random(32);
+  private static final byte[] IMPORTED_KEY = Crypto.random(32);
 
   @TempDir
   Path directory;
@@ -53,7 +53,7 @@ class RootRotationTest {
     pepsi = f.createTenant("pepsi");
     f.put(0, "a", "{\"v\":0}");
     f.put(pepsi, "b", "{\"v\":1}");
-    f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", THEIRS)));
+    f.accept(f.encrypt(0, new TenantMutation.ImportCipherKey(pepsi, "pepsi", IMPORTED_KEY)));
     encrypted = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
   }
 
@@ -65,26 +65,26 @@ class RootRotationTest {
 
   @Test
   void onlyValidRootKeysUnsealAtEachStep() throws IOException {
-    opensBy(f.rootKey(), true);
-    opensBy(NEXT, false);
+    assertUnseals(f.rootKey(), true);
+    assertUnseals(NEXT, false);
     f.accept(start(false));
-    opensBy(f.rootKey(), true);
-    opensBy(NEXT, true);
+    assertUnseals(f.rootKey(), true);
+    assertUnseals(NEXT, true);
     f.accept(distributed(f));
-    opensBy(f.rootKey(), true);
-    opensBy(NEXT, true);
+    assertUnseals(f.rootKey(), true);
+    assertUnseals(NEXT, true);
     int batches = 0;
     for (Optional<byte[]> next; (next = rewrap(1)).isPresent(); batches++) {
       f.accept(next.get());
-      opensBy(f.rootKey(), true);
-      opensBy(NEXT, true);
+      assertUnseals(f.rootKey(), true);
+      assertUnseals(NEXT, true);
     }
     assertThat(batches).as("the cluster's keys, a tenant's keys, and an imported key").isEqualTo(3);
     f.accept(f.store.control().recoveryShardsGiven(StoreFixture.ALICE));
     f.accept(f.store.rootRotation().proposeClose(StoreFixture.ALICE, false, "close"));
-    opensBy(f.rootKey(), false);
-    opensBy(NEXT, true);
-    opensBy(Crypto.random(32), false);
+    assertUnseals(f.rootKey(), false);
+    assertUnseals(NEXT, true);
+    assertUnseals(Crypto.random(32), false);
   }
 
   @Test
@@ -93,9 +93,9 @@ class RootRotationTest {
     rotate(NEXT);
     byte[] third = Crypto.random(32);
     rotate(third);
-    opensBy(f.rootKey(), false);
-    opensBy(NEXT, false);
-    opensBy(third, true);
+    assertUnseals(f.rootKey(), false);
+    assertUnseals(NEXT, false);
+    assertUnseals(third, true);
     List<WrappedKey> all = new ArrayList<>();
     f.store.log().keys((sequence, stored) -> {
       all.addAll(KeyRows.read(f.store.log(), sequence, stored));
@@ -168,8 +168,8 @@ class RootRotationTest {
     assertThat(earlier("start", true)).isEqualTo(Earlier.THE_SAME);
   }
 
-  private Earlier earlier(String requestId, boolean drops) {
-    return f.store.rootRotation().earlier(StoreFixture.ALICE, requestId, drops);
+  private Earlier earlier(String requestId, boolean dropsRecovery) {
+    return f.store.rootRotation().earlier(StoreFixture.ALICE, requestId, dropsRecovery);
   }
 
   @Test
@@ -196,19 +196,19 @@ class RootRotationTest {
         RootKey next = new RootKey(SecretBytes.copyOf(NEXT), id, 2);
         SecretBytes tenant = old.unwrap(row.get(0));
         TenantKeys keys = new TenantKeys(0, id, 1, tenant, old.unwrap(row.get(2)))) {
-      List<WrappedKey> anew = new ArrayList<>();
+      List<WrappedKey> rewrapped = new ArrayList<>();
       for (WrappedKey key : row.subList(0, 5)) {
         try (SecretBytes opened = old.unwrap(key)) {
-          anew.add(next.wrap(key.type(), key.tenant(), key.keyEpoch(), opened));
+          rewrapped.add(next.wrap(key.type(), key.tenant(), key.keyEpoch(), opened));
         }
       }
-      for (List<WrappedKey> wrong : List.of(List.<WrappedKey>of(), anew.subList(0, 4), row.subList(0, 5),
-          anew.reversed(), List.of(anew.get(0), anew.get(1), anew.get(2), anew.get(3), anew.get(3)))) {
+      for (List<WrappedKey> wrong : List.of(List.<WrappedKey>of(), rewrapped.subList(0, 4), row.subList(0, 5),
+          rewrapped.reversed(), List.of(rewrapped.get(0), rewrapped.get(1), rewrapped.get(2), rewrapped.get(3), rewrapped.get(3)))) {
         f.refuse(rewrap(next, keys, List.of(1L), wrong), new Refusal.Malformed());
       }
       f.refuse(rewrap(next, keys, List.of(2L), List.of()), new Refusal.NothingNew());
       f.refuse(rewrap(next, keys, List.of(), List.of()), new Refusal.Malformed());
-      f.accept(rewrap(next, keys, List.of(1L), anew));
+      f.accept(rewrap(next, keys, List.of(1L), rewrapped));
     }
   }
 
@@ -232,8 +232,8 @@ class RootRotationTest {
     assertThat(f.value(0, "a", 0)).isEqualTo("{\"v\":0}");
   }
 
-  private void unsealCluster(byte[] by) {
-    try (SecretBytes key = SecretBytes.copyOf(by)) {
+  private void unsealCluster(byte[] rootKey) {
+    try (SecretBytes key = SecretBytes.copyOf(rootKey)) {
       f.accept(f.store.control().unseal(key, StoreFixture.ALICE, KeySource.KEEPERS, ""));
       assertThat(f.store.unsealing().unseal(key.duplicate())).isTrue();
     }
@@ -253,7 +253,7 @@ class RootRotationTest {
   }
 
   /** Unseals a store after {@link #rotateRoot}. */
-  static void unsealByNext(EventStore store) {
+  static void unsealWithNextKey(EventStore store) {
     assertThat(store.unsealing().unseal(SecretBytes.copyOf(NEXT))).isTrue();
   }
 
@@ -275,18 +275,18 @@ class RootRotationTest {
     return f.store.state().initialized().rootEpoch();
   }
 
-  private byte[] start(boolean drops) {
-    return start(drops, NEXT);
+  private byte[] start(boolean dropsRecovery) {
+    return start(dropsRecovery, NEXT);
   }
 
-  private byte[] start(boolean drops, byte[] next) {
-    return start(f, drops, next);
+  private byte[] start(boolean dropsRecovery, byte[] next) {
+    return start(f, dropsRecovery, next);
   }
 
-  static byte[] start(StoreFixture f, boolean drops, byte[] next) {
+  static byte[] start(StoreFixture f, boolean dropsRecovery, byte[] next) {
     try (SecretBytes key = SecretBytes.copyOf(next); SecretBytes coefficients = Crypto.randomKey()) {
       return f.store.rootRotation().proposeStart(epoch(f) + 1, key, 2,
-          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), coefficients, StoreFixture.ALICE, drops,
+          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), coefficients, StoreFixture.ALICE, dropsRecovery,
           "start");
     }
   }
@@ -306,16 +306,16 @@ class RootRotationTest {
   }
 
   /** Checks whether the key unseals an up-to-date, sealed replica. The live store must keep serving either way. */
-  private void opensBy(byte[] key, boolean opens) throws IOException {
+  private void assertUnseals(byte[] key, boolean expected) throws IOException {
     catchUp();
     replica.unsealing().seal();
-    assertThat(replica.unsealing().unseal(SecretBytes.copyOf(key))).isEqualTo(opens);
-    for (EventStore store : opens ? List.of(f.store, replica) : List.of(f.store)) {
+    assertThat(replica.unsealing().unseal(SecretBytes.copyOf(key))).isEqualTo(expected);
+    for (EventStore store : expected ? List.of(f.store, replica) : List.of(f.store)) {
       int tenant = store.tenants().number("pepsi").orElseThrow();
       assertThat(store.secrets().find(tenant, "b").flatMap(s -> s.live(0)).flatMap(store.secrets()::value))
           .hasValue("{\"v\":1}".getBytes(UTF_8));
       assertThat(store.keys().cipherKeys(tenant).decrypt(encrypted, 0)).hasValue(TEXT);
-      assertThat(store.keys().cipherKeys(tenant).hasImported(THEIRS)).isTrue();
+      assertThat(store.keys().cipherKeys(tenant).hasImported(IMPORTED_KEY)).isTrue();
       store.control().checkpoint(StoreFixture.ALICE);
       for (RootEpoch epoch : cluster().openEpochs()) {
         store.rootRotation().coefficients(epoch.number()).close();
@@ -324,7 +324,7 @@ class RootRotationTest {
     // Writes continue at every step, on the live store and on the replica that was unsealed later.
     f.put(pepsi, "b", "{\"v\":1}");
     catchUp();
-    OptionalInt seen = opens ? OptionalInt.of(replica.tenants().number("pepsi").orElseThrow()) : OptionalInt.empty();
+    OptionalInt seen = expected ? OptionalInt.of(replica.tenants().number("pepsi").orElseThrow()) : OptionalInt.empty();
     seen.ifPresent(tenant -> assertThat(replica.secrets().find(tenant, "b").orElseThrow().current())
         .isEqualTo(f.store.secrets().find(tenant, "b").orElseThrow().current()));
   }

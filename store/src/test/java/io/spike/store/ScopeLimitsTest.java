@@ -55,7 +55,7 @@ class ScopeLimitsTest {
   private int acme;
 
   @BeforeEach
-  void tenants() {
+  void createTenant() {
     store = StoreFixture.initialized(directory.resolve("store"));
     while (store.store.state().initialized().featureLevel() < FeatureLevel.NEWEST) {
       store.accept(store.store.control().featureLevel(StoreFixture.ALICE));
@@ -68,19 +68,19 @@ class ScopeLimitsTest {
     store.close();
   }
 
-  private byte[] limiting(String folder, TenantSetting limit, long value) {
+  private byte[] limitProposal(String folder, TenantSetting limit, long value) {
     return store.encrypt(acme, Mutation.of(folder,
         new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH, TenantSettings.of(limit, value))));
   }
 
   private void limit(String folder, TenantSetting limit, long value) {
-    store.accept(limiting(folder, limit, value));
-    count();
+    store.accept(limitProposal(folder, limit, value));
+    countPendingScopes();
   }
 
-  private void count() {
-    for (TenantScopes.Place place : store.store.scopes().uncounted()) {
-      store.accept(store.encrypt(place.tenant(), store.store.scopes().count(place).orElseThrow()));
+  private void countPendingScopes() {
+    for (TenantScopes.Place scope : store.store.scopes().uncounted()) {
+      store.accept(store.encrypt(scope.tenant(), store.store.scopes().count(scope).orElseThrow()));
     }
   }
 
@@ -90,19 +90,19 @@ class ScopeLimitsTest {
   }
 
   /** Recomputes the usage from the secrets' heads, without the stored counters. */
-  private Use counted(String folder) {
+  private Use recount(String folder) {
     Use all = Use.NONE;
     for (String path : store.store.secrets().paths("tenants/acme/" + folder + "/", store.store.state())) {
       Secret secret = store.store.secrets().find(acme, TenantPath.parse(path).path()).orElseThrow();
-      List<Secret.Version> there = secret.versions().stream().filter(Secret.Version::hasValue).toList();
-      long bytes = there.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()
+      List<Secret.Version> retained = secret.versions().stream().filter(Secret.Version::hasValue).toList();
+      long bytes = retained.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()
           .part(Part.VALUE).orElseThrow().size()).sum();
-      all = all.plus(new Use(there.isEmpty() ? 0 : 1, there.size(), bytes, 0));
+      all = all.plus(new Use(retained.isEmpty() ? 0 : 1, retained.size(), bytes, 0));
     }
     return all;
   }
 
-  private void anything(Random random) {
+  private void applyRandomMutation(Random random) {
     List<Long> versions = List.of((long) random.nextInt(4));
     store.apply(store.encrypt(acme, Mutation.of(PATHS.get(random.nextInt(PATHS.size())), switch (random.nextInt(6)) {
       case 0 -> new SecretCommand.DestroyVersions(versions);
@@ -116,19 +116,19 @@ class ScopeLimitsTest {
   void usageIsExactDespiteWritesBeforeInitialCount() throws Exception {
     Random random = new Random(7);
     for (int i = 0; i < 60; i++) {
-      anything(random);
+      applyRandomMutation(random);
     }
-    store.accept(limiting("team-a", TenantSetting.MAX_SECRETS, 100));
-    store.accept(limiting("team-a/sub", TenantSetting.MAX_SECRETS, 100));
+    store.accept(limitProposal("team-a", TenantSetting.MAX_SECRETS, 100));
+    store.accept(limitProposal("team-a/sub", TenantSetting.MAX_SECRETS, 100));
     for (int i = 0; i < 40; i++) {
-      anything(random);
+      applyRandomMutation(random);
     }
-    count();
+    countPendingScopes();
     assertThat(store.store.scopes().uncounted()).isEmpty();
     for (int i = 0; i < 60; i++) {
-      assertThat(use("team-a")).isEqualTo(counted("team-a"));
-      assertThat(use("team-a/sub")).isEqualTo(counted("team-a/sub"));
-      anything(random);
+      assertThat(use("team-a")).isEqualTo(recount("team-a"));
+      assertThat(use("team-a/sub")).isEqualTo(recount("team-a/sub"));
+      applyRandomMutation(random);
     }
     assertThat(use("team-a/sub").secrets()).isPositive();
     // Sealed nodes reach the same state, because the counts derive from the entries alone.
@@ -172,11 +172,11 @@ class ScopeLimitsTest {
 
   @Test
   void proposalOlderThanScopeNeedsReauthorization() {
-    byte[] underWay = store.encrypt(acme, write("team-a/x", "{}"));
-    byte[] otherPart = limiting("team-b", TenantSetting.MAX_SECRETS, 1);
+    byte[] inFlight = store.encrypt(acme, write("team-a/x", "{}"));
+    byte[] otherScope = limitProposal("team-b", TenantSetting.MAX_SECRETS, 1);
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
-    store.refuse(underWay, new Refusal.StaleAuthorization());
-    store.refuse(otherPart, new Refusal.StaleAuthorization());
+    store.refuse(inFlight, new Refusal.StaleAuthorization());
+    store.refuse(otherScope, new Refusal.StaleAuthorization());
   }
 
   @Test
@@ -204,17 +204,17 @@ class ScopeLimitsTest {
   }
 
   /** An entry that runs a hook when its payload is read. */
-  private record Telling(StoredEntry told, Runnable meanwhile) implements StoredEntry {
+  private record HookedEntry(StoredEntry delegate, Runnable onRead) implements StoredEntry {
 
     @Override
     public Entry entry() {
-      return told.entry();
+      return delegate.entry();
     }
 
     @Override
     public Optional<byte[]> stored(Part part) {
-      meanwhile.run();
-      return told.stored(part);
+      onRead.run();
+      return delegate.stored(part);
     }
   }
 
@@ -224,26 +224,26 @@ class ScopeLimitsTest {
   @Test
   void countIncludesSecretStillBeingIndexed() throws Exception {
     LogStore log = store.store.log();
-    Unsealing learning = new Unsealing(log);
-    learning.unseal(SecretBytes.copyOf(store.rootKey()));
+    Unsealing unsealing = new Unsealing(log);
+    unsealing.unseal(SecretBytes.copyOf(store.rootKey()));
     long before = store.store.state().sequence();
     store.put(acme, "team-a/x", "{}");
-    store.accept(limiting("team-a", TenantSetting.MAX_SECRETS, 1));
+    store.accept(limitProposal("team-a", TenantSetting.MAX_SECRETS, 1));
 
     FutureTask<Optional<Mutation>> count = new FutureTask<>(
-        () -> new StoredScopes(log, learning::open).count(new TenantScopes.Place(acme, 1)));
+        () -> new StoredScopes(log, unsealing::open).count(new TenantScopes.Place(acme, 1)));
     Thread counting = Thread.ofPlatform().unstarted(count);
     List<StoredEntry> both = log.withParts(before + 1, before + 2);
     log.standingStill(() -> {
-      learning.applied(List.of(new Telling(both.getFirst(), () -> startAndAwaitItsEndOrPause(counting)),
+      unsealing.applied(List.of(new HookedEntry(both.getFirst(), () -> startAndAwaitDoneOrBlocked(counting)),
           both.getLast()));
       return acme;
     });
     assertThat(count.get().map(Mutation::command)).contains(new ScopeEvent.ScopeCounted(1, new Use(1, 1, 64, 0)));
-    learning.seal();
+    unsealing.seal();
   }
 
-  private static void startAndAwaitItsEndOrPause(Thread thread) {
+  private static void startAndAwaitDoneOrBlocked(Thread thread) {
     thread.start();
     while (thread.isAlive() && thread.getState() != Thread.State.BLOCKED) {
       Thread.onSpinWait();
@@ -321,7 +321,7 @@ class ScopeLimitsTest {
   @Test
   void malformedScopeCommandsAreRejected() {
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
-    store.refuse(limiting("team-a", TenantSetting.MAX_POLICIES, 1), new Refusal.Malformed());
+    store.refuse(limitProposal("team-a", TenantSetting.MAX_POLICIES, 1), new Refusal.Malformed());
     store.refuse(store.encrypt(acme, Mutation.of("team-a", new ScopeEvent.ScopeLimited(2, limits))),
         new Refusal.Malformed());
     store.refuse(store.encrypt(0, Mutation.of("team-a", new ScopeEvent.ScopeLimited(1, limits))),

@@ -72,15 +72,15 @@ class TenantHoldersTest {
     return Objects.requireNonNull(f.store.state().tenants().get(held));
   }
 
-  private Mutation hold(byte[] by) {
-    try (SecretBytes secret = SecretBytes.copyOf(by)) {
+  private Mutation hold(byte[] holdersKey) {
+    try (SecretBytes secret = SecretBytes.copyOf(holdersKey)) {
       return f.store.tenantHolders().hold(held, "held", ShareCommitments.of(f.store.state().initialized().clusterId(),
           HoldersKey.EPOCH, 1, List.of(secret)), secret);
     }
   }
 
-  private boolean take(byte[] by) {
-    try (SecretBytes secret = SecretBytes.copyOf(by)) {
+  private boolean provideKey(byte[] holdersKey) {
+    try (SecretBytes secret = SecretBytes.copyOf(holdersKey)) {
       return f.store.tenantHolders().take(held, secret);
     }
   }
@@ -90,7 +90,7 @@ class TenantHoldersTest {
     f.unseal(f.store);
   }
 
-  private List<WrappedKey> keysOfTheTenant() {
+  private List<WrappedKey> tenantKeys() {
     List<WrappedKey> keys = new ArrayList<>();
     f.store.log().keys((sequence, stored) -> {
       KeyRows.read(f.store.log(), sequence, stored).stream().filter(each -> each.tenant() == held).forEach(keys::add);
@@ -110,10 +110,10 @@ class TenantHoldersTest {
     assertThat(f.value(other, "db", 0)).isEqualTo("{\"v\":2}");
     assertThat(f.store.unsealing().skippedEntries()).isZero();
     assertThat(f.store.tenantHolders().lacking()).extracting(Tenant::number).containsExactly(held);
-    assertThat(take(Crypto.random(32))).isFalse();
-    assertThat(take(f.rootKey())).isFalse();
+    assertThat(provideKey(Crypto.random(32))).isFalse();
+    assertThat(provideKey(f.rootKey())).isFalse();
 
-    assertThat(take(key)).isTrue();
+    assertThat(provideKey(key)).isTrue();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
     assertThat(f.store.secrets().paths("tenants/", f.store.state())).hasSize(2);
     assertThat(f.store.tenantHolders().lacking()).isEmpty();
@@ -129,7 +129,7 @@ class TenantHoldersTest {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     restart();
 
-    List<ThrowingCallable> questions = List.of(
+    List<ThrowingCallable> reads = List.of(
         () -> f.store.policies().allowing(caller, path, Permission.READ), () -> f.store.policies().of(held),
         () -> f.store.policies().explain(caller, path, Permission.READ),
         () -> f.store.policies().lastRevocation(caller, path, Permission.READ, written),
@@ -139,7 +139,7 @@ class TenantHoldersTest {
         () -> f.store.secrets().firstPath(path, path, f.store.state()), () -> f.store.secrets().anyPath("tenants/held/d", _ -> true),
         () -> f.store.history().asOf(written).policies(held), () -> f.store.history().asOf(written).paths("tenants/held/"),
         () -> f.store.history().asOf(written).explain(caller, path, Permission.READ));
-    assertThat(questions).allSatisfy(question -> assertThatThrownBy(question).isInstanceOf(SealedException.class));
+    assertThat(reads).allSatisfy(read -> assertThatThrownBy(read).isInstanceOf(SealedException.class));
     assertThat(f.store.keys().isOpen(held)).isFalse();
     assertThat(f.store.keys().isOpen(other)).isTrue();
     assertThat(f.store.policies().allowing(caller, "tenants/other/db", Permission.READ)).isEmpty();
@@ -156,7 +156,7 @@ class TenantHoldersTest {
     assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).isEmpty();
     assertThat(f.store.unsealing().skippedEntries()).isZero();
 
-    assertThat(take(key)).isTrue();
+    assertThat(provideKey(key)).isTrue();
     f.accept(f.encrypt(SYSTEM, sealed(0)));
     assertThat(f.store.policies().allowing(caller, path, Permission.READ)).isPresent();
     assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).containsExactly(path);
@@ -168,8 +168,8 @@ class TenantHoldersTest {
     while (f.store.state().initialized().featureLevel() < FeatureLevel.NEWEST) {
       f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     }
-    for (int part = 1; part <= 200; part++) {
-      f.accept(f.encrypt(held, Mutation.of("part-" + part, new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH,
+    for (int scope = 1; scope <= 200; scope++) {
+      f.accept(f.encrypt(held, Mutation.of("part-" + scope, new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH,
           TenantSettings.of(TenantSetting.MAX_SECRETS, 1)))));
     }
     f.put(held, "part-200/first", "{}");
@@ -177,12 +177,12 @@ class TenantHoldersTest {
     restart();
     assertThatThrownBy(() -> f.store.scopes().of(held)).isInstanceOf(SealedException.class);
 
-    CompletableFuture<byte[]> write = CompletableFuture.supplyAsync(this::firstWriteThatIsTaken);
-    assertThat(take(key)).isTrue();
+    CompletableFuture<byte[]> write = CompletableFuture.supplyAsync(this::encryptOnceUnsealed);
+    assertThat(provideKey(key)).isTrue();
     f.refuse(write.join(), new Refusal.LimitReached(200, TenantSetting.MAX_SECRETS.code(), 1, 1));
   }
 
-  private byte[] firstWriteThatIsTaken() {
+  private byte[] encryptOnceUnsealed() {
     while (true) {
       try {
         return f.encrypt(held, StoreFixture.write("part-200/second", "{}"));
@@ -198,26 +198,26 @@ class TenantHoldersTest {
     byte[] plain = f.encrypt(SYSTEM, new TenantMutation.CreateTenant("later"));
     assertThatThrownBy(() -> f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2)))
         .as("before this node has the key").isInstanceOf(SealedException.class);
-    assertThat(take(key)).isTrue();
+    assertThat(provideKey(key)).isTrue();
     f.accept(plain);
     f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2)));
     f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(held, "held", 2)));
     f.accept(f.encrypt(SYSTEM, new TenantMutation.ImportCipherKey(held, "held", Crypto.random(32))));
     f.put(held, "db", "{\"v\":3}");
 
-    assertThat(keysOfTheTenant()).hasSize(6).allMatch(WrappedKey::isHeld);
+    assertThat(tenantKeys()).hasSize(6).allMatch(WrappedKey::isHeld);
     try (RootKey root = new RootKey(SecretBytes.copyOf(f.rootKey()), f.store.state().initialized().clusterId(), 1)) {
-      for (WrappedKey wrapped : keysOfTheTenant()) {
+      for (WrappedKey wrapped : tenantKeys()) {
         try (SecretBytes once = root.unwrap(wrapped)) {
           assertThat(once.length()).as("nonce, ciphertext and tag").isEqualTo(60);
         }
       }
     }
     RootRotationTest.rotateRoot(f, 9);
-    assertThat(keysOfTheTenant()).hasSize(6).allMatch(WrappedKey::isHeld);
+    assertThat(tenantKeys()).hasSize(6).allMatch(WrappedKey::isHeld);
     f.store.unsealing().seal();
-    RootRotationTest.unsealByNext(f.store);
-    assertThat(take(key)).isTrue();
+    RootRotationTest.unsealWithNextKey(f.store);
+    assertThat(provideKey(key)).isTrue();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":3}");
     assertThat(f.value(held, "db", 1)).isEqualTo("{\"v\":1}");
   }
@@ -225,16 +225,16 @@ class TenantHoldersTest {
   @Test
   void holdersKeyCanBeReplacedAndRemoved() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
-    take(key);
+    provideKey(key);
     byte[] next = Crypto.random(32);
     f.accept(f.encrypt(SYSTEM, hold(next)));
     restart();
-    assertThat(take(key)).isFalse();
-    assertThat(take(next)).isTrue();
+    assertThat(provideKey(key)).isFalse();
+    assertThat(provideKey(next)).isTrue();
 
     f.accept(f.encrypt(SYSTEM, f.store.tenantHolders().giveBack(held, "held")));
     assertThat(tenant().isHeld()).isFalse();
-    assertThat(take(next)).isFalse();
+    assertThat(provideKey(next)).isFalse();
     restart();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
     assertThat(f.store.state().initialized().removed()).as("the old rows are marked for erasure")
@@ -244,7 +244,7 @@ class TenantHoldersTest {
   @Test
   void sealedTenantNeedsKeyAndUnsealEntry() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
-    take(key);
+    provideKey(key);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
     f.refuse(f.encrypt(SYSTEM, new TenantMutation.MoveKeys("held", new TenantCommand.MoveKeys(
         new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(), List.of(tenant().life().holders().since())),
@@ -253,7 +253,7 @@ class TenantHoldersTest {
     assertThatThrownBy(() -> f.store.secrets().find(held, "db")).as("the holders' key is required").isInstanceOf(SealedException.class);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
 
-    assertThat(take(key)).isTrue();
+    assertThat(provideKey(key)).isTrue();
     assertThatThrownBy(() -> f.store.secrets().find(held, "db")).isInstanceOf(SealedException.class);
     f.accept(f.encrypt(SYSTEM, sealed(0)));
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
@@ -271,7 +271,7 @@ class TenantHoldersTest {
     f.refuse(late, new Refusal.NothingNew());
     f.accept(f.encrypt(SYSTEM, hold(key)));
     f.refuse(plain, new Refusal.StaleEpoch());
-    take(key);
+    provideKey(key);
     byte[] during = f.encrypt(SYSTEM, hold(key));
     RootRotationTest.startRoot(f);
     f.refuse(during, new Refusal.StaleEpoch());
@@ -280,7 +280,7 @@ class TenantHoldersTest {
   @Test
   void eventLogReplaysToSameState() throws Exception {
     f.accept(f.encrypt(SYSTEM, hold(key)));
-    take(key);
+    provideKey(key);
     f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(held, "held", 2)));
     f.accept(f.encrypt(SYSTEM, f.store.tenantHolders().giveBack(held, "held")));
     LogState state = f.store.state();

@@ -70,14 +70,14 @@ class TenantRotationTest {
 
   @Test
   void reencryptionKeepsValuesAndLeavesNoOldCiphertext() throws IOException {
-    Map<String, String> before = all();
+    Map<String, String> before = allValues();
     rotate(pepsi, "pepsi");
     assertThat(tenant(pepsi).keyEpoch()).isEqualTo(2);
     assertThat(tenant(pepsi).isReencrypting()).isTrue();
     f.put(pepsi, "later", "{\"v\":\"new\"}");
     int steps = 0;
     for (Optional<byte[]> next; (next = reencrypt(pepsi, 200)).isPresent(); steps++) {
-      assertThat(all()).containsAllEntriesOf(before);
+      assertThat(allValues()).containsAllEntriesOf(before);
       f.accept(next.get());
       if (steps == 2) {
         f.store.unsealing().seal();
@@ -85,7 +85,7 @@ class TenantRotationTest {
       }
     }
     assertThat(steps).isGreaterThan(5);
-    assertThat(all()).containsAllEntriesOf(before).containsEntry("pepsi/later", "{\"v\":\"new\"}");
+    assertThat(allValues()).containsAllEntriesOf(before).containsEntry("pepsi/later", "{\"v\":\"new\"}");
     assertThat(epochs(pepsi)).containsOnly(2);
     assertThat(epochs(coke)).as("another tenant").containsOnly(1);
     assertThat(tenant(pepsi).isReencrypting()).isFalse();
@@ -94,14 +94,14 @@ class TenantRotationTest {
         .isEqualTo(tenant(pepsi).last());
     f.store.unsealing().seal();
     f.unseal(f.store);
-    assertThat(all()).containsAllEntriesOf(before);
+    assertThat(allValues()).containsAllEntriesOf(before);
     assertThat(f.store.secrets().paths("tenants/pepsi/", f.store.state())).contains("tenants/pepsi/later");
   }
 
   @Test
   void asOfReadsFindTenantAfterRotation() {
     long before = f.store.state().sequence();
-    rotateWholly(pepsi, "pepsi");
+    rotateAndReencrypt(pepsi, "pepsi");
     assertThat(f.store.history().asOf(before).tenant("pepsi")).contains(pepsi);
     assertThat(f.store.history().asOf(before).secret(pepsi, "secret0")).isPresent();
     assertThat(f.store.history().asOf(tenant(pepsi).named()).tenant("pepsi")).contains(pepsi);
@@ -111,7 +111,7 @@ class TenantRotationTest {
   @Test
   void reencryptionDoesNotChangePermissions() {
     LogState view = f.store.state();
-    rotateWholly(pepsi, "pepsi");
+    rotateAndReencrypt(pepsi, "pepsi");
     assertThat(f.store.policies().isUnchangedSince(view)).isTrue();
     f.accept(f.encrypt(SYSTEM, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
     assertThat(f.store.policies().isUnchangedSince(view)).isFalse();
@@ -120,7 +120,7 @@ class TenantRotationTest {
   @Test
   void reencryptionKeepsCommitments() {
     Map<Long, List<String>> before = commitments();
-    rotateWholly(pepsi, "pepsi");
+    rotateAndReencrypt(pepsi, "pepsi");
     assertThat(commitments()).containsAllEntriesOf(before);
   }
 
@@ -153,9 +153,9 @@ class TenantRotationTest {
     f.accept(reencrypt(pepsi, 200).orElseThrow());
     RootRotationTest.rotateRoot(f, 1);
     for (int i = 0; i < 2; i++) {
-      assertThat(all()).containsKey("pepsi/secret0");
+      assertThat(allValues()).containsKey("pepsi/secret0");
       f.store.unsealing().seal();
-      RootRotationTest.unsealByNext(f.store);
+      RootRotationTest.unsealWithNextKey(f.store);
     }
     for (Optional<byte[]> next; (next = reencrypt(pepsi, 1000)).isPresent();) {
       f.accept(next.get());
@@ -165,14 +165,14 @@ class TenantRotationTest {
 
   @Test
   void retirementRemovesOnlyUnusedKeys() {
-    Map<String, String> before = all();
+    Map<String, String> before = allValues();
     rotate(pepsi, "pepsi");
     assertThat(f.store.tenantRotation().retirable()).as("while payloads still use it").isEmpty();
     for (Optional<byte[]> next; (next = reencrypt(pepsi, 500)).isPresent();) {
       f.accept(next.get());
     }
-    rotateWholly(SYSTEM, "");
-    rotateWholly(pepsi, "pepsi");
+    rotateAndReencrypt(SYSTEM, "");
+    rotateAndReencrypt(pepsi, "pepsi");
     assertThat(tenantKeys()).containsExactlyInAnyOrder("0/1", "0/2", pepsi + "/1", pepsi + "/2", pepsi + "/3",
         coke + "/1");
     retireAll();
@@ -180,7 +180,7 @@ class TenantRotationTest {
     assertThat(f.store.state().initialized().removed()).as("its rows are marked for erasure")
         .isEqualTo(f.store.state().sequence());
     for (int i = 0; i < 2; i++) {
-      assertThat(all()).containsAllEntriesOf(before);
+      assertThat(allValues()).containsAllEntriesOf(before);
       assertThat(f.store.policies().of(SYSTEM).all()).isEmpty();
       f.accept(f.store.control().recoveryShardsGiven(StoreFixture.ALICE));
       f.put(pepsi, "later", "{\"v\":\"new\"}");
@@ -189,8 +189,8 @@ class TenantRotationTest {
     }
     RootRotationTest.rotateRoot(f, 1);
     f.store.unsealing().seal();
-    RootRotationTest.unsealByNext(f.store);
-    assertThat(all()).containsAllEntriesOf(before);
+    RootRotationTest.unsealWithNextKey(f.store);
+    assertThat(allValues()).containsAllEntriesOf(before);
   }
 
   @Test
@@ -204,11 +204,11 @@ class TenantRotationTest {
     refuseRetirement(2, row(pepsi, 2), new Refusal.Malformed());
     refuseRetirement(1, row(pepsi, 2), new Refusal.NothingNew());
     refuseRetirement(1, 2, new Refusal.NothingNew());
-    byte[] right = f.store.tenantRotation().proposeRetirement(pepsi, StoreFixture.ALICE).orElseThrow();
+    byte[] valid = f.store.tenantRotation().proposeRetirement(pepsi, StoreFixture.ALICE).orElseThrow();
     // The entry omits the name key and cipher key that share the row.
     refuseRetirement(1, row(pepsi, 1), new Refusal.Malformed());
     RootRotationTest.startRoot(f);
-    f.refuse(right, new Refusal.NotReady());
+    f.refuse(valid, new Refusal.NotReady());
     assertThat(f.store.tenantRotation().retirable()).isEmpty();
   }
 
@@ -263,7 +263,7 @@ class TenantRotationTest {
 
   @Test
   void rotationReplaysToLiveState() throws IOException {
-    rotateWholly(pepsi, "pepsi");
+    rotateAndReencrypt(pepsi, "pepsi");
     retireAll();
     f.accept(f.encrypt(pepsi, Mutation.of("secret0", new SecretCommand.DestroyVersions(List.of()))));
     rotate(coke, "coke");
@@ -304,7 +304,7 @@ class TenantRotationTest {
     f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(number, name, tenant(number).keyEpoch() + 1)));
   }
 
-  private void rotateWholly(int number, String name) {
+  private void rotateAndReencrypt(int number, String name) {
     rotate(number, name);
     for (Optional<byte[]> next; (next = reencrypt(number, 500)).isPresent();) {
       f.accept(next.get());
@@ -320,7 +320,7 @@ class TenantRotationTest {
   }
 
   /** The current and first value of each secret, by tenant and path. */
-  private Map<String, String> all() {
+  private Map<String, String> allValues() {
     Map<String, String> all = new TreeMap<>();
     for (int i = 0; i < 6; i++) {
       all.put("pepsi/secret" + i, f.value(pepsi, "secret" + i, 0));
@@ -349,10 +349,10 @@ class TenantRotationTest {
     Map<Long, List<String>> all = new TreeMap<>();
     for (long sequence = 1; sequence <= f.store.state().sequence(); sequence++) {
       Header header = f.store.log().requireEntry(sequence).header();
-      List<String> told = new ArrayList<>();
-      header.parts().forEach(part -> told.add(part.part() + HexFormat.of().formatHex(part.commitment())));
-      f.store.history().descriptor(sequence).ifPresent(opened -> told.add(opened.actor() + opened.path()));
-      all.put(sequence, told);
+      List<String> fields = new ArrayList<>();
+      header.parts().forEach(part -> fields.add(part.part() + HexFormat.of().formatHex(part.commitment())));
+      f.store.history().descriptor(sequence).ifPresent(opened -> fields.add(opened.actor() + opened.path()));
+      all.put(sequence, fields);
     }
     return all;
   }

@@ -35,7 +35,7 @@ class TimeTravelIT {
   Path directory;
 
   /** What a reader saw at one position: each secret, each readable version's value, all paths. */
-  private record Seen(long sequence, long logTime, Map<String, Secret> secrets, Map<String, String> values,
+  private record Snapshot(long sequence, long logTime, Map<String, Secret> secrets, Map<String, String> values,
       List<String> paths, boolean pepsi) {}
 
   private static Mutation write(String path, String json, int maxVersions) {
@@ -49,16 +49,16 @@ class TimeTravelIT {
   void asOfReadsMatchLiveHistory(long seed) {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
-      List<Seen> history = new ArrayList<>();
+      List<Snapshot> history = new ArrayList<>();
       for (int i = 0; i < 350; i++) {
         if (i == 40) {
           f.createTenant("pepsi");
-          history.add(look(f));
+          history.add(snapshot(f));
         }
         long before = f.store.state().sequence();
         f.prune();
         if (f.store.state().sequence() > before) {
-          history.add(look(f));
+          history.add(snapshot(f));
           before = f.store.state().sequence();
         }
         f.clock += random.nextInt(50) == 0 ? PruneDecider.HISTORY : random.nextInt(1000);
@@ -68,12 +68,12 @@ class TimeTravelIT {
         }
         f.apply(f.encrypt(0, "r" + i, mutations));
         if (f.store.state().sequence() > before) {
-          history.add(look(f));
+          history.add(snapshot(f));
         }
       }
       assertThat(history).hasSizeGreaterThan(150);
-      Seen previous = null;
-      for (Seen seen : history) {
+      Snapshot previous = null;
+      for (Snapshot seen : history) {
         assertSame(f, seen, f.store.history().asOf(seen.sequence()));
         assertThat(f.store.history().sequenceAt(seen.logTime(), f.store.state())).isEqualTo(seen.sequence());
         if (previous != null) {
@@ -111,7 +111,7 @@ class TimeTravelIT {
         1 + random.nextInt(1_000_000), maxVersions), json);
   }
 
-  private static Seen look(StoreFixture f) {
+  private static Snapshot snapshot(StoreFixture f) {
     Map<String, Secret> secrets = new TreeMap<>();
     Map<String, String> values = new TreeMap<>();
     for (int i = 0; i < 4; i++) {
@@ -121,11 +121,11 @@ class TimeTravelIT {
         values.put(path + "@" + version, f.value(0, path, version));
       }
     }
-    return new Seen(f.store.state().sequence(), f.store.state().logTime(), secrets, values,
+    return new Snapshot(f.store.state().sequence(), f.store.state().logTime(), secrets, values,
         f.store.secrets().paths("", f.store.state()), f.store.tenants().number("pepsi").isPresent());
   }
 
-  private static void assertSame(StoreFixture f, Seen seen, Past past) {
+  private static void assertSame(StoreFixture f, Snapshot seen, Past past) {
     assertThat(past.sequence()).isEqualTo(seen.sequence());
     assertThat(past.paths("")).isEqualTo(seen.paths());
     assertThat(past.tenant("pepsi").isPresent()).isEqualTo(seen.pepsi());
@@ -199,18 +199,18 @@ class TimeTravelIT {
       f.put(0, "long", "{}");
       AtomicInteger reads = new AtomicInteger();
       Secret head = f.store.secrets().find(0, "long").orElseThrow();
-      SecretPast past = SecretPast.of(head, then, at -> counted(f, at, reads)).orElseThrow();
+      SecretPast past = SecretPast.of(head, then, at -> readCounted(f, at, reads)).orElseThrow();
       assertThat(past.live(0).orElseThrow().number()).isEqualTo(500);
       assertThat(reads).as("for the current value").hasValue(1);
       assertThat(past.state().versions()).hasSize(10);
       assertThat(reads).as("for the whole state: the retained versions").hasValue(11);
       reads.set(0);
-      assertThat(SecretPast.of(head, head.named() - 1, at -> counted(f, at, reads))).isEmpty();
+      assertThat(SecretPast.of(head, head.named() - 1, at -> readCounted(f, at, reads))).isEmpty();
       assertThat(reads).as("for a position before the secret existed").hasValue(0);
     }
   }
 
-  private static Entry counted(StoreFixture f, long sequence, AtomicInteger reads) {
+  private static Entry readCounted(StoreFixture f, long sequence, AtomicInteger reads) {
     reads.incrementAndGet();
     return f.store.log().entry(sequence).orElseThrow();
   }

@@ -28,7 +28,7 @@ class UnsealingTest {
   Path directory;
 
   /** An entry that throws when its payloads are read. */
-  private record Breaking(Entry entry) implements StoredEntry {
+  private record FailingEntry(Entry entry) implements StoredEntry {
     @Override
     public Optional<byte[]> stored(Part part) {
       throw new IllegalStateException("broken on purpose");
@@ -46,7 +46,7 @@ class UnsealingTest {
 
       // The rebuild waits for this thread, as it would for the apply thread.
       f.store.log().standingStill(() -> {
-        unsealing.applied(List.of(new Breaking(f.store.log().requireEntry(sequence))));
+        unsealing.applied(List.of(new FailingEntry(f.store.log().requireEntry(sequence))));
         assertThatThrownBy(unsealing::open).isInstanceOf(SealedException.class);
         return true;
       });

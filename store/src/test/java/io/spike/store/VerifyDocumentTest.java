@@ -123,12 +123,12 @@ class VerifyDocumentTest {
       assertThat(facts(recorded)).isEqualTo(ByteBuffer.allocate(8 + 32 + 1 + 4 + 2 + 2).putLong(7).put(rootOf7)
           .put((byte) 5).putInt(9).putShort((short) 2).put(new byte[]{1, 2}).array());
 
-      ByteBuffer answered = entry(f, 9);
-      assertThat(answered.getInt(28)).isEqualTo(pepsi);
-      assertThat(answered.getShort(33)).isEqualTo((short) 66);
-      byte[] ofPepsi = hkdf(key(tenant, "1/" + pepsi), clusterId, "spike/v1/audit");
-      assertThat(facts(answered)).isEqualTo(ByteBuffer.allocate(24 + 32 + 2 + 7).putLong(5).putLong(41).putLong(41)
-          .put(rootOfOne(open(f, 9, 2, ofPepsi, clusterId), 41, new byte[]{1, 2, 3})).putShort((short) 7)
+      ByteBuffer accessEntry = entry(f, 9);
+      assertThat(accessEntry.getInt(28)).isEqualTo(pepsi);
+      assertThat(accessEntry.getShort(33)).isEqualTo((short) 66);
+      byte[] tenantAuditKey = hkdf(key(tenant, "1/" + pepsi), clusterId, "spike/v1/audit");
+      assertThat(facts(accessEntry)).isEqualTo(ByteBuffer.allocate(24 + 32 + 2 + 7).putLong(5).putLong(41).putLong(41)
+          .put(rootOfOne(open(f, 9, 2, tenantAuditKey, clusterId), 41, new byte[]{1, 2, 3})).putShort((short) 7)
           .put("nexus-1".getBytes(US_ASCII)).array());
 
       for (long sequence = 1; sequence <= end.sequence(); sequence++) {

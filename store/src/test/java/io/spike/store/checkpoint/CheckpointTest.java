@@ -65,7 +65,7 @@ class CheckpointTest {
     return SignedCheckpoint.parse(store.log().head().checkpoint()).orElseThrow();
   }
 
-  private static byte[] genuine(StoreFixture f) {
+  private static byte[] validProposal(StoreFixture f) {
     return f.store.control().checkpoint(StoreFixture.ALICE);
   }
 
@@ -74,7 +74,7 @@ class CheckpointTest {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       long size = f.store.state().sequence();
-      Outcome.Accepted accepted = f.accept(genuine(f));
+      Outcome.Accepted accepted = f.accept(validProposal(f));
 
       SignedCheckpoint newest = newest(f.store);
       assertThat(newest.checkpoint().size()).isEqualTo(size);
@@ -97,7 +97,7 @@ class CheckpointTest {
         f.put(0, "p" + random.nextInt(5), "{\"i\":\"" + i + "\"}");
         if (i % 10 == 9) {
           f.clock += CheckpointDecider.INTERVAL;
-          f.accept(genuine(f));
+          f.accept(validProposal(f));
         }
       }
       for (StoreFixture.Applied applied : f.raftLog) {
@@ -116,7 +116,7 @@ class CheckpointTest {
   void mismatchedCheckpointIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
-      Checkpoint right = SignedCheckpoint.parse(noteOf(f, c -> c)).orElseThrow().checkpoint();
+      Checkpoint valid = SignedCheckpoint.parse(noteOf(f, c -> c)).orElseThrow().checkpoint();
       assertThat(refusal(f, noteOf(f, c -> new Checkpoint(c.origin(), c.size() + 1, c.root())))).isEqualTo(WRONG);
       assertThat(refusal(f, noteOf(f, c -> new Checkpoint(c.origin(), c.size() - 1, c.root())))).isEqualTo(WRONG);
       assertThat(refusal(f, noteOf(f, c -> new Checkpoint(c.origin(), c.size(), new byte[32])))).isEqualTo(WRONG);
@@ -127,12 +127,12 @@ class CheckpointTest {
       String note = noteOf(f, c -> c);
       assertThat(refusal(f, "")).isEqualTo(WRONG);
       assertThat(refusal(f, note + "\n")).isEqualTo(WRONG);
-      assertThat(refusal(f, note.replace("\n" + right.size() + "\n", "\n0" + right.size() + "\n"))).isEqualTo(WRONG);
+      assertThat(refusal(f, note.replace("\n" + valid.size() + "\n", "\n0" + valid.size() + "\n"))).isEqualTo(WRONG);
       SignedCheckpoint signed = SignedCheckpoint.parse(note).orElseThrow();
       byte[] signature = signed.signature().clone();
       signature[5] ^= 1;
-      assertThat(refusal(f, new SignedCheckpoint(right, signed.keyHash(), signature).note())).isEqualTo(WRONG);
-      assertThat(refusal(f, new SignedCheckpoint(right, new byte[4], signed.signature()).note())).isEqualTo(WRONG);
+      assertThat(refusal(f, new SignedCheckpoint(valid, signed.keyHash(), signature).note())).isEqualTo(WRONG);
+      assertThat(refusal(f, new SignedCheckpoint(valid, new byte[4], signed.signature()).note())).isEqualTo(WRONG);
       assertThat(f.store.log().head()).isEqualTo(LogHead.EMPTY);
       f.accept(proposal(f, note));
     }
@@ -142,18 +142,18 @@ class CheckpointTest {
   void prematureCheckpointIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
-      byte[] first = genuine(f);
+      byte[] first = validProposal(f);
       f.accept(first);
       f.clock += CheckpointDecider.INTERVAL;
       assertThat(refused(f, first)).describedAs("not larger").isEqualTo(NOT_DUE);
-      assertThat(refused(f, genuine(f))).describedAs("nothing but the first checkpoint is new").isEqualTo(NOT_DUE);
+      assertThat(refused(f, validProposal(f))).describedAs("nothing but the first checkpoint is new").isEqualTo(NOT_DUE);
       f.put(0, "a", "{}");
-      f.accept(genuine(f));
+      f.accept(validProposal(f));
       f.put(0, "a", "{}");
       f.clock += CheckpointDecider.INTERVAL / 2;
-      assertThat(refused(f, genuine(f))).describedAs("half a second later").isEqualTo(NOT_DUE);
+      assertThat(refused(f, validProposal(f))).describedAs("half a second later").isEqualTo(NOT_DUE);
       f.clock += CheckpointDecider.INTERVAL / 2;
-      f.accept(genuine(f));
+      f.accept(validProposal(f));
     }
   }
 
@@ -161,7 +161,7 @@ class CheckpointTest {
   void duplicateInSameBatchIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
-      byte[] checkpoint = genuine(f);
+      byte[] checkpoint = validProposal(f);
       List<Outcome> outcomes = f.apply(checkpoint, f.encrypt(0, StoreFixture.write("b", "{}")), checkpoint);
       assertThat(outcomes.get(0)).isInstanceOf(Outcome.Accepted.class);
       assertThat(outcomes.get(1)).isInstanceOf(Outcome.Accepted.class);
@@ -223,9 +223,9 @@ class CheckpointTest {
   /** A modified checkpoint of the current tree, signed with the log's key. */
   private static String noteOf(StoreFixture f, UnaryOperator<Checkpoint> change) {
     long size = f.store.state().sequence();
-    Checkpoint right = new Checkpoint(Checkpoint.origin(cluster(f)), size, f.store.log().tree().root(size));
+    Checkpoint valid = new Checkpoint(Checkpoint.origin(cluster(f)), size, f.store.log().tree().root(size));
     try (RootKey root = root(f); SecretBytes key = root.unwrap(wrapped(f, WrappedKey.Type.LOG))) {
-      SignedCheckpoint signed = SignedCheckpoint.sign(change.apply(right), cluster(f).logPublicKey(), key);
+      SignedCheckpoint signed = SignedCheckpoint.sign(change.apply(valid), cluster(f).logPublicKey(), key);
       assertThat(Ed25519.verify(cluster(f).logPublicKey(), signed.checkpoint().text().getBytes(UTF_8),
           signed.signature())).isTrue();
       return signed.note();

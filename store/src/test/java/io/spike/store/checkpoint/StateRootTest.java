@@ -65,10 +65,10 @@ class StateRootTest {
     try (StoreFixture f = fixture()) {
       long first = f.accept(f.store.control().stateRoot(NONE)).sequence();
       f.clock += StateRootDecider.INTERVAL;
-      assertThat(refused(f, NONE)).describedAs("nothing came since").isEqualTo(NOT_DUE);
+      assertThat(refused(f, NONE)).describedAs("no new entry").isEqualTo(NOT_DUE);
       f.accept(f.store.control().checkpoint(StoreFixture.ALICE));
       f.clock += StateRootDecider.INTERVAL;
-      assertThat(refused(f, NONE)).describedAs("only a checkpoint came since").isEqualTo(NOT_DUE);
+      assertThat(refused(f, NONE)).describedAs("only a new checkpoint").isEqualTo(NOT_DUE);
       f.put(0, "a", "{}");
       long second = f.accept(f.store.control().stateRoot(NONE)).sequence();
       assertThat(f.store.log().entry(second).orElseThrow().header().previous()).isEqualTo(first);
@@ -85,7 +85,7 @@ class StateRootTest {
     try (StoreFixture f = fixture()) {
       f.accept(f.store.control().stateRoot(NONE));
       assertThat(f.store.log().stateRootHead().scrub()).isEmpty();
-      assertThat(refused(f, ALL)).describedAs("at once").isEqualTo(NOT_DUE);
+      assertThat(refused(f, ALL)).describedAs("before the interval has passed").isEqualTo(NOT_DUE);
       f.clock += StateRootDecider.INTERVAL;
       long began = f.accept(f.store.control().stateRoot(ALL)).logTime();
       f.clock += StateRootDecider.INTERVAL;
@@ -181,13 +181,13 @@ class StateRootTest {
   @Test
   void memoryCorruptionChangesDigest() throws IOException {
     try (StoreFixture f = fixture()) {
-      byte[] sound = f.store.state().digest();
+      byte[] intact = f.store.state().digest();
       f.store.state().root()[5] ^= 1;
-      assertThat(f.store.state().digest()).isNotEqualTo(sound);
+      assertThat(f.store.state().digest()).isNotEqualTo(intact);
       f.store.state().root()[5] ^= 1;
-      assertThat(f.store.state().digest()).isEqualTo(sound);
+      assertThat(f.store.state().digest()).isEqualTo(intact);
       java.util.Objects.requireNonNull(f.store.state().cluster()).keyCheck()[0] ^= 1;
-      assertThat(f.store.state().digest()).isNotEqualTo(sound);
+      assertThat(f.store.state().digest()).isNotEqualTo(intact);
     }
     try (EventStore store = EventStore.open(directory.resolve("live"))) {
       assertThat(store.state().cluster()).isNotNull();

@@ -64,7 +64,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class GoldenProposalsTest {
 
-  private static final List<Class<? extends Command>> OF_SUBJECTS = List.of(ClusterEvent.class, TenantCommand.class,
+  private static final List<Class<? extends Command>> COMMAND_TYPES = List.of(ClusterEvent.class, TenantCommand.class,
       SecretCommand.class, PolicyCommand.class, AuditEvent.class, LogCommand.class, NodeEvent.class,
       MetadataCommand.class, IssuerCommand.class,
       ScopeEvent.class);
@@ -81,11 +81,11 @@ class GoldenProposalsTest {
 
   @Test
   void everyCommandHasGoldenFile() {
-    Stream<Class<?>> ofKinds = Arrays.stream(EntryKind.values()).map(kind -> command(kind).getClass());
+    Stream<Class<?>> covered = Arrays.stream(EntryKind.values()).map(kind -> command(kind).getClass());
     assertThat(
-        Stream.concat(ofKinds, Stream.of(SecretCommand.IfCurrent.class, SecretCommand.IfNewest.class,
+        Stream.concat(covered, Stream.of(SecretCommand.IfCurrent.class, SecretCommand.IfNewest.class,
             SecretCommand.WriteKeeping.class)).distinct())
-        .containsExactlyInAnyOrderElementsOf(OF_SUBJECTS.stream().flatMap(GoldenProposalsTest::records).toList());
+        .containsExactlyInAnyOrderElementsOf(COMMAND_TYPES.stream().flatMap(GoldenProposalsTest::records).toList());
   }
 
   @Test

@@ -25,7 +25,7 @@ class CipherKeysTest {
     return keys;
   }
 
-  private static String opened(CipherKeys keys, String hex) {
+  private static String decrypt(CipherKeys keys, String hex) {
     return keys.decrypt(HexFormat.of().parseHex(hex), 1).map(bytes -> new String(bytes, UTF_8)).orElse("no");
   }
 
@@ -36,9 +36,9 @@ class CipherKeysTest {
   @Test
   void decryptsExternalTestVectors() {
     try (CipherKeys keys = of(1)) {
-      assertThat(opened(keys, "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c"))
+      assertThat(decrypt(keys, "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c"))
           .isEqualTo("spike");
-      assertThat(opened(keys,
+      assertThat(decrypt(keys,
           "31a0a1a2a3a4a5a6a7a8a9aaabd8f14e039eda34605f7ac71385a900e838b9d77c2a4814ec4635f5923c2bf8575dbefaa31f"
               + "c92c344c911c4f6ca16016ef16f515"))
           .isEqualTo("a second text, longer than one block");

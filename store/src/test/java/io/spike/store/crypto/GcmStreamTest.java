@@ -49,7 +49,7 @@ class GcmStreamTest {
     return encrypted.toByteArray();
   }
 
-  private boolean opens(byte[] encrypted) throws IOException {
+  private boolean verifies(byte[] encrypted) throws IOException {
     return GcmStream.opens(key, trickle(encrypted), encrypted.length);
   }
 
@@ -57,11 +57,11 @@ class GcmStreamTest {
   void streamingAndOneShotCiphersInteroperate() throws Exception {
     for (int length : LENGTHS) {
       byte[] plain = bytes(length);
-      byte[] inPieces = encrypted(plain);
-      assertThat(inPieces).hasSize(12 + length + 16);
-      assertThat(Crypto.decrypt(key, NO_AAD, inPieces, 0)).as("%d bytes", length).isEqualTo(plain);
+      byte[] streamed = encrypted(plain);
+      assertThat(streamed).hasSize(12 + length + 16);
+      assertThat(Crypto.decrypt(key, NO_AAD, streamed, 0)).as("%d bytes", length).isEqualTo(plain);
       byte[] whole = Crypto.encrypt(key, NO_AAD, plain);
-      assertThat(opens(whole)).as("%d bytes", length).isTrue();
+      assertThat(verifies(whole)).as("%d bytes", length).isTrue();
       try (InputStream in = GcmStream.decrypt(key, trickle(whole), whole.length)) {
         assertThat(in.readAllBytes()).as("%d bytes", length).isEqualTo(plain);
       }
@@ -74,10 +74,10 @@ class GcmStreamTest {
       byte[] encrypted = encrypted(bytes(length));
       for (int at : new int[]{0, 11, 12, 12 + length / 2, 12 + length, encrypted.length - 1}) {
         encrypted[at] ^= 1;
-        assertThat(opens(encrypted)).as("byte %d of %d", at, encrypted.length).isFalse();
+        assertThat(verifies(encrypted)).as("byte %d of %d", at, encrypted.length).isFalse();
         encrypted[at] ^= 1;
       }
-      assertThat(opens(encrypted)).isTrue();
+      assertThat(verifies(encrypted)).isTrue();
     }
     try (SecretBytes another = Crypto.randomKey()) {
       byte[] encrypted = encrypted(bytes(100));
@@ -98,11 +98,11 @@ class GcmStreamTest {
   @Test
   void streamEncryptsWithNewestKeyAndDecryptsWithAny() throws Exception {
     byte[] plain = bytes(50_000);
-    try (CipherKeys keys = new CipherKeys(); CipherKeys strangers = new CipherKeys()) {
+    try (CipherKeys keys = new CipherKeys(); CipherKeys otherKeys = new CipherKeys()) {
       byte[] old = Crypto.encrypt(key, NO_AAD, plain);
       keys.addOwn(2, Crypto.randomKey());
       keys.addOwn(1, key.duplicate());
-      strangers.addOwn(1, Crypto.randomKey());
+      otherKeys.addOwn(1, Crypto.randomKey());
       ByteArrayOutputStream fresh = new ByteArrayOutputStream();
       keys.encrypt(trickle(plain), fresh);
       for (byte[] encrypted : new byte[][]{old, fresh.toByteArray()}) {
@@ -110,7 +110,7 @@ class GcmStreamTest {
         try (InputStream in = opened.orElseThrow()) {
           assertThat(in.readAllBytes()).isEqualTo(plain);
         }
-        assertThat(strangers.decrypt(() -> trickle(encrypted), encrypted.length)).isEmpty();
+        assertThat(otherKeys.decrypt(() -> trickle(encrypted), encrypted.length)).isEmpty();
       }
       assertThatThrownBy(() -> Crypto.decrypt(key, NO_AAD, fresh.toByteArray(), 0))
           .isInstanceOf(UnopenableException.class);

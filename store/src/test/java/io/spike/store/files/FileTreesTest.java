@@ -19,7 +19,7 @@ class FileTreesTest {
   private Path next = Path.of("");
 
   @BeforeEach
-  void names() {
+  void setUp() {
     live = root.resolve("store");
     old = root.resolve("store.old");
     next = FileTrees.successor(live);
@@ -37,46 +37,46 @@ class FileTreesTest {
 
   @Test
   void exchangeKeepsOnlyNewTree() throws IOException {
-    tree(live, "before");
-    tree(next, "after");
+    createTree(live, "before");
+    createTree(next, "after");
     FileTrees.exchange(live, () -> {});
-    left("after");
+    assertOnlyLiveRemains("after");
   }
 
   @Test
   void crashWhileWritingNewTreeKeepsOldOne() throws IOException {
-    tree(live, "before");
-    tree(next, "half");
+    createTree(live, "before");
+    createTree(next, "half");
     FileTrees.settle(live);
-    left("before");
+    assertOnlyLiveRemains("before");
   }
 
   @Test
   void crashBetweenRenamesKeepsNewTree() throws IOException {
-    tree(old, "before");
-    tree(next, "after");
+    createTree(old, "before");
+    createTree(next, "after");
     FileTrees.settle(live);
-    left("after");
+    assertOnlyLiveRemains("after");
   }
 
   @Test
   void loneOldTreeIsRestored() throws IOException {
-    tree(old, "before");
+    createTree(old, "before");
     FileTrees.settle(live);
-    left("before");
+    assertOnlyLiveRemains("before");
   }
 
   @Test
   void crashBeforeDeletingOldTreeKeepsNewOne() throws IOException {
-    tree(live, "after");
-    tree(old, "before");
+    createTree(live, "after");
+    createTree(old, "before");
     FileTrees.settle(live);
-    left("after");
+    assertOnlyLiveRemains("after");
   }
 
   @Test
   void lonePartialNewTreeIsDeleted() throws IOException {
-    tree(next, "half");
+    createTree(next, "half");
     FileTrees.settle(live);
     try (Stream<Path> files = Files.list(root)) {
       assertThat(files).isEmpty();
@@ -85,7 +85,7 @@ class FileTreesTest {
 
   @Test
   void copyHardLinksOnlyImmutableFiles() throws IOException {
-    tree(live, "same");
+    createTree(live, "same");
     Files.writeString(live.resolve("shared.sst"), "bytes");
     FileTrees.copy(live, next, file -> file.toString().endsWith(".sst"));
     assertThat(Files.getAttribute(next.resolve("shared.sst"), "unix:nlink")).isEqualTo(2);
@@ -93,12 +93,12 @@ class FileTreesTest {
     assertThat(next.resolve("file")).hasContent("same");
   }
 
-  private static void tree(Path directory, String content) throws IOException {
+  private static void createTree(Path directory, String content) throws IOException {
     Files.createDirectories(directory);
     Files.writeString(directory.resolve("file"), content);
   }
 
-  private void left(String content) throws IOException {
+  private void assertOnlyLiveRemains(String content) throws IOException {
     assertThat(live.resolve("file")).hasContent(content);
     try (Stream<Path> files = Files.list(root)) {
       assertThat(files).containsExactly(live);

@@ -76,22 +76,22 @@ class AuditIndexTest {
     return new AccessRecord(actor, "secret get", path, READER, "10.0.0.1", "r" + time, time, "", version, 1, time);
   }
 
-  private long answered(int tenant, AccessRecord... records) {
+  private long recordAccesses(int tenant, AccessRecord... records) {
     long first = numbers.getOrDefault(tenant, 0L) + 1;
     numbers.put(tenant, first + records.length - 1);
     return f.accept(f.store.accesses().propose(tenant, StoreFixture.ALICE, "nexus-1", 1, first,
         Stream.of(records).map(AccessRecord::encode).toList())).sequence();
   }
 
-  private void await() throws InterruptedException {
+  private void awaitIndex() throws InterruptedException {
     while (f.store.projections().progress().stream()
         .anyMatch(each -> each.behind() > 0 || each.state() != State.FOLLOWING)) {
       Thread.sleep(5);
     }
   }
 
-  private List<String> found(AuditFilter filter) throws InterruptedException {
-    await();
+  private List<String> query(AuditFilter filter) throws InterruptedException {
+    awaitIndex();
     List<String> found = new ArrayList<>();
     Indexed.@Nullable Place after = null;
     do {
@@ -102,7 +102,7 @@ class AuditIndexTest {
     return found;
   }
 
-  private static AuditFilter of(@Nullable Integer tenant, String actor, String path, String prefix) {
+  private static AuditFilter filter(@Nullable Integer tenant, String actor, String path, String prefix) {
     return new AuditFilter(tenant, actor, path, prefix, "", "", "", "", "", 0, 0, 0, 0);
   }
 
@@ -114,61 +114,61 @@ class AuditIndexTest {
   @Test
   void recordsAreIndexedAfterTenantUnseal() throws Exception {
     toLevel3();
-    answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
-    assertThat(found(of(pepsi, APP, "", ""))).hasSize(1);
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
+    assertThat(query(filter(pepsi, APP, "", ""))).hasSize(1);
     seal(1);
     f.store.projections().rebuild(AuditIndex.NAME);
-    await();
-    assertThat(found(of(pepsi, APP, "", ""))).isEmpty();
+    awaitIndex();
+    assertThat(query(filter(pepsi, APP, "", ""))).isEmpty();
 
     seal(0);
-    answered(pepsi, read(APP, "tenants/pepsi/db", 2, 6));
-    assertThat(found(of(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db 2",
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 2, 6));
+    assertThat(query(filter(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db 2",
         "secret get tenants/pepsi/db 1");
-    answered(pepsi, read(APP, "tenants/pepsi/db", 3, 7));
-    assertThat(found(of(pepsi, APP, "", ""))).as("no duplicates").hasSize(3);
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 3, 7));
+    assertThat(query(filter(pepsi, APP, "", ""))).as("no duplicates").hasSize(3);
   }
 
   @Test
   void everyFilterFindsWritesReadsAndDenials() throws Exception {
     long written = f.clock;
     f.put(pepsi, "db/creds", "{}");
-    long entry = answered(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5),
+    long entry = recordAccesses(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5),
         read(OTHER, "tenants/pepsi/db/other", 1, 6));
-    answered(0, read(APP, "db/creds", 3, 7));
+    recordAccesses(0, read(APP, "db/creds", 3, 7));
     f.accept(f.encrypt(pepsi, new DenialMutation("db/creds", "secret put",
         new AuditEvent.AccessDenied("nexus-2", 4, written + 10, written + 20))));
 
-    assertThat(found(of(null, APP, "", ""))).containsExactly("secret get db/creds 3",
+    assertThat(query(filter(null, APP, "", ""))).containsExactly("secret get db/creds 3",
         "secret get tenants/pepsi/db/creds 1");
-    assertThat(found(of(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db/creds 1");
-    assertThat(found(of(null, "", "tenants/pepsi/db/creds", ""))).containsExactly(
+    assertThat(query(filter(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db/creds 1");
+    assertThat(query(filter(null, "", "tenants/pepsi/db/creds", ""))).containsExactly(
         "secret put tenants/pepsi/db/creds 0", "secret put tenants/pepsi/db/creds 1",
         "secret get tenants/pepsi/db/creds 1");
-    assertThat(found(of(null, "", "", "tenants/pepsi/db/o"))).containsExactly("secret get tenants/pepsi/db/other 1");
+    assertThat(query(filter(null, "", "", "tenants/pepsi/db/o"))).containsExactly("secret get tenants/pepsi/db/other 1");
     for (String spanningTenants : List.of("tenants/", "tenants/pe")) {
-      assertThat(found(of(null, "", "", spanningTenants))).hasSize(4);
+      assertThat(query(filter(null, "", "", spanningTenants))).hasSize(4);
     }
-    assertThat(found(of(pepsi, "", "", ""))).hasSize(5).contains("tenant create pepsi 0");
-    assertThat(found(new AuditFilter(null, "", "", "", "", "denied", "", "", "", 0, 0, 0, 0))).hasSize(1);
-    assertThat(found(new AuditFilter(null, "", "", "", "secret", "", "reader", "", "", 0, 0, 0, 0))).hasSize(3);
-    assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "r6", "", 0, 0, 0, 0)))
+    assertThat(query(filter(pepsi, "", "", ""))).hasSize(5).contains("tenant create pepsi 0");
+    assertThat(query(new AuditFilter(null, "", "", "", "", "denied", "", "", "", 0, 0, 0, 0))).hasSize(1);
+    assertThat(query(new AuditFilter(null, "", "", "", "secret", "", "reader", "", "", 0, 0, 0, 0))).hasSize(3);
+    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "r6", "", 0, 0, 0, 0)))
         .containsExactly("secret get tenants/pepsi/db/other 1");
-    assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "", "nexus-1", 0, 0, 0, 0))).hasSize(3);
-    assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "", "", 6, 8, 0, 0))).hasSize(2);
-    assertThat(found(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, entry, entry))).hasSize(2);
+    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "", "nexus-1", 0, 0, 0, 0))).hasSize(3);
+    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "", "", 6, 8, 0, 0))).hasSize(2);
+    assertThat(query(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, entry, entry))).hasSize(2);
   }
 
   @Test
   void usageSummaryIsPaged() throws Exception {
     for (int first = 0; first <= IndexReader.MAX_USES; first += 200) {
-      answered(0, IntStream.range(first, first + 200).mapToObj(i -> read(APP, "db" + i, 1, i + 1))
+      recordAccesses(0, IntStream.range(first, first + 200).mapToObj(i -> read(APP, "db" + i, 1, i + 1))
           .toArray(AccessRecord[]::new));
     }
-    await();
+    awaitIndex();
 
-    IndexReader.Uses first = index.read().uses(of(null, APP, "", ""), null, 100_000);
-    IndexReader.Uses rest = index.read().uses(of(null, APP, "", ""), first.next(), 100_000);
+    IndexReader.Uses first = index.read().uses(filter(null, APP, "", ""), null, 100_000);
+    IndexReader.Uses rest = index.read().uses(filter(null, APP, "", ""), first.next(), 100_000);
 
     assertThat(first.uses()).hasSize(IndexReader.MAX_USES);
     assertThat(rest.uses()).hasSize(200);
@@ -179,15 +179,15 @@ class AuditIndexTest {
   void rebuildDoesNotDoubleCountUsage() throws Exception {
     long written = f.clock;
     f.put(0, "db", "{}");
-    answered(0, read(APP, "db", 1, 5), read(APP, "db", 1, 9), read(OTHER, "db", 1, 7));
-    answered(0, read(APP, "db", 1, 8));
+    recordAccesses(0, read(APP, "db", 1, 5), read(APP, "db", 1, 9), read(OTHER, "db", 1, 7));
+    recordAccesses(0, read(APP, "db", 1, 8));
     for (int i = 0; i < 2; i++) {
-      await();
+      awaitIndex();
       assertThat(index.read().usesOf("db")).extracting(use -> use.newest().what().actor() + use.count() + " "
           + use.first() + " " + (use.newest().isRead() ? use.newest().place().time() : 0))
           .containsExactlyInAnyOrder(APP + "3 5 9", OTHER + "1 7 7",
               StoreFixture.ALICE.spiffeId() + "1 " + written + " 0");
-      assertThat(index.read().uses(of(null, APP, "", ""), null, 100).uses()).extracting(SummedUse::count)
+      assertThat(index.read().uses(filter(null, APP, "", ""), null, 100).uses()).extracting(SummedUse::count)
           .containsExactly(3L);
       assertThat(index.read().seen(0)).hasSize(3);
       assertThat(index.read().granted(0, READER)).isEqualTo(9);
@@ -202,28 +202,28 @@ class AuditIndexTest {
     toLevel3();
     int other = f.createTenant("other");
     seal(1);
-    answered(0, read(APP, "tenants/pepsi/db", 0, f.clock), read(APP, "db", 1, f.clock));
+    recordAccesses(0, read(APP, "tenants/pepsi/db", 0, f.clock), read(APP, "db", 1, f.clock));
     seal(0);
-    assertThat(found(of(pepsi, "", "", ""))).containsExactlyInAnyOrder("tenant unseal pepsi 0",
+    assertThat(query(filter(pepsi, "", "", ""))).containsExactlyInAnyOrder("tenant unseal pepsi 0",
         "secret get tenants/pepsi/db 0", "tenant seal pepsi 0", "tenant create pepsi 0");
-    assertThat(found(of(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db 0");
-    assertThat(found(of(other, "", "", ""))).containsExactly("tenant create other 0");
-    assertThat(found(of(other, "", "pepsi", ""))).isEmpty();
+    assertThat(query(filter(pepsi, APP, "", ""))).containsExactly("secret get tenants/pepsi/db 0");
+    assertThat(query(filter(other, "", "", ""))).containsExactly("tenant create other 0");
+    assertThat(query(filter(other, "", "pepsi", ""))).isEmpty();
   }
 
   @Test
   void reusedRequestIdIsFoundAcrossPagesAndTenants() throws Exception {
     List<Long> expected = new ArrayList<>();
     for (int tenant : List.of(0, pepsi)) {
-      AccessRecord[] told = new AccessRecord[250];
-      for (int i = 0; i < told.length; i++) {
+      AccessRecord[] records = new AccessRecord[250];
+      for (int i = 0; i < records.length; i++) {
         long time = 10 + 2L * i + tenant;
-        told[i] = new AccessRecord(APP, "secret get", "db", READER, "", "reused", time, "");
+        records[i] = new AccessRecord(APP, "secret get", "db", READER, "", "reused", time, "");
         expected.add(time);
       }
-      answered(tenant, told);
+      recordAccesses(tenant, records);
     }
-    await();
+    awaitIndex();
     expected.sort(Comparator.reverseOrder());
     for (int page : new int[]{7, 1000}) {
       assertThat(times(new AuditFilter(null, "", "", "", "", "", "", "reused", "", 0, 0, 0, 0), page))
@@ -239,7 +239,7 @@ class AuditIndexTest {
 
   /** Closes the index to flush it, and returns its rows in these tables. */
   private List<SortedRows.Row> storedRows(Set<Byte> tables) throws Exception {
-    await();
+    awaitIndex();
     f.store.projections().close();
     index.close();
     List<SortedRows.Row> found = new ArrayList<>();
@@ -251,15 +251,15 @@ class AuditIndexTest {
     return found;
   }
 
-  private void follow() {
+  private void catchUp() {
     index.take(f.store.log().withParts(index.position() + 1, f.store.state().sequence()));
   }
 
-  private boolean isInAFile(SortedRows.Row row) throws IOException {
-    String wanted = new String(Objects.requireNonNull(row.value()), StandardCharsets.ISO_8859_1);
+  private boolean isOnDisk(SortedRows.Row row) throws IOException {
+    String expected = new String(Objects.requireNonNull(row.value()), StandardCharsets.ISO_8859_1);
     try (Stream<Path> files = Files.list(directory.resolve("audit"))) {
       for (Path file : files.toList()) {
-        if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(wanted)) {
+        if (new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).contains(expected)) {
           return true;
         }
       }
@@ -271,13 +271,13 @@ class AuditIndexTest {
   @ValueSource(strings = {"expired", "expired, then sealed", "erased"})
   void removedRecordsAndTotalsAreErasedAfterRestart(String how) throws Exception {
     toLevel3();
-    long old = answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
+    long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
     List<SortedRows.Row> rows = storedRows(Set.of(RecordBlock.TABLE, Totals.USED)).stream()
         .filter(row -> row.key()[0] == Totals.USED || Lane.tenant(Objects.requireNonNull(row.value())) == pepsi)
         .toList();
     assertThat(rows).hasSize(2);
     for (SortedRows.Row row : rows) {
-      assertThat(isInAFile(row)).isTrue();
+      assertThat(isOnDisk(row)).isTrue();
     }
 
     if (how.equals("erased")) {
@@ -287,16 +287,16 @@ class AuditIndexTest {
     }
     if (how.endsWith("sealed")) {
       seal(1);
-      follow();
+      catchUp();
       seal(0);
     }
-    follow();
+    catchUp();
     index.close();
     index = f.store.auditIndex(directory.resolve("audit"));
     index.dropRemoved();
 
     for (SortedRows.Row row : rows) {
-      assertThat(isInAFile(row)).isFalse();
+      assertThat(isOnDisk(row)).isFalse();
     }
   }
 
@@ -311,25 +311,25 @@ class AuditIndexTest {
   @Test
   void removedReadsAreNoLongerCounted() throws Exception {
     toLevel3();
-    long old = answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5), read(APP, "tenants/pepsi/db", 1, 6));
-    answered(pepsi, read(APP, "tenants/pepsi/db", 1, 9));
-    await();
+    long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5), read(APP, "tenants/pepsi/db", 1, 6));
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 9));
+    awaitIndex();
     expire(old);
-    await();
+    awaitIndex();
     assertThat(index.read().usesOf("tenants/pepsi/db")).extracting(SummedUse::count).containsExactly(1L);
   }
 
   @Test
   void missingRecordNumbersAreIndexedAsGap() throws Exception {
-    answered(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
-    answered(pepsi, read(APP, "tenants/pepsi/db", 1, 6));
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 6));
     numbers.merge(pepsi, 3L, Long::sum);
     // The entry holds three records, of which only two are readable. The last one must keep its own position.
     f.accept(f.store.accesses().propose(pepsi, StoreFixture.ALICE, "nexus-1", 1, 6,
         List.of(read(APP, "tenants/pepsi/db", 1, 7).encode(), new byte[0],
             read(OTHER, "tenants/pepsi/db", 1, 7).encode())));
-    await();
-    assertThat(found(of(pepsi, OTHER, "", ""))).hasSize(1);
+    awaitIndex();
+    assertThat(query(filter(pepsi, OTHER, "", ""))).hasSize(1);
     List<String> missing = new ArrayList<>();
     index.read().walk(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
         record -> missing.add(record.what().count() + " " + record.what().path()));
@@ -346,21 +346,21 @@ class AuditIndexTest {
     Random random = new Random(7);
     List<AccessRecord> all = new ArrayList<>();
     for (int entry = 0; entry < 12; entry++) {
-      AccessRecord[] told = new AccessRecord[1 + random.nextInt(60)];
-      for (int i = 0; i < told.length; i++) {
+      AccessRecord[] records = new AccessRecord[1 + random.nextInt(60)];
+      for (int i = 0; i < records.length; i++) {
         // The entries overlap: each covers the same three seconds.
-        told[i] = read(random.nextBoolean() ? APP : OTHER, "tenants/pepsi/db/" + random.nextInt(3), 1,
+        records[i] = read(random.nextBoolean() ? APP : OTHER, "tenants/pepsi/db/" + random.nextInt(3), 1,
             random.nextLong(3_000_000_000L));
-        all.add(told[i]);
+        all.add(records[i]);
       }
-      answered(pepsi, told);
+      recordAccesses(pepsi, records);
     }
-    await();
+    awaitIndex();
     all.sort(Comparator.comparingLong(AccessRecord::time).reversed());
     for (int page : new int[]{1, 7, 1000}) {
-      assertThat(times(of(null, "", "", ""), page)).isEqualTo(times(all, _ -> true));
-      assertThat(times(of(pepsi, APP, "", ""), page)).isEqualTo(times(all, each -> each.actor().equals(APP)));
-      assertThat(times(of(null, "", "tenants/pepsi/db/2", ""), page))
+      assertThat(times(filter(null, "", "", ""), page)).isEqualTo(times(all, _ -> true));
+      assertThat(times(filter(pepsi, APP, "", ""), page)).isEqualTo(times(all, each -> each.actor().equals(APP)));
+      assertThat(times(filter(null, "", "tenants/pepsi/db/2", ""), page))
           .isEqualTo(times(all, each -> each.path().endsWith("2")));
       assertThat(times(new AuditFilter(null, "", "", "", "", "", "", "", "", 1_000_000_000, 2_000_000_000, 0, 0), page))
           .isEqualTo(times(all, each -> each.time() >= 1_000_000_000 && each.time() < 2_000_000_000));
@@ -369,8 +369,8 @@ class AuditIndexTest {
     }
   }
 
-  private static List<Long> times(List<AccessRecord> records, Predicate<AccessRecord> wanted) {
-    return records.stream().filter(wanted).map(AccessRecord::time).toList();
+  private static List<Long> times(List<AccessRecord> records, Predicate<AccessRecord> expected) {
+    return records.stream().filter(expected).map(AccessRecord::time).toList();
   }
 
   /** The timestamps of the matching reads at this page size, excluding the fixture's own entries. */
@@ -387,15 +387,15 @@ class AuditIndexTest {
   void retentionRemovesRecordsButKeepsEntries() throws Exception {
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
-    long old = answered(pepsi, read(APP, "tenants/pepsi/db/a", 1, 5), read(OTHER, "tenants/pepsi/db/b", 1, 6));
+    long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db/a", 1, 5), read(OTHER, "tenants/pepsi/db/b", 1, 6));
     f.accept(
         f.encrypt(pepsi, new DenialMutation("db/a", "secret put", new AuditEvent.AccessDenied("nexus-2", 1, 7, 8))));
     f.accept(f.encrypt(pepsi, Mutation.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
     f.clock += Duration.ofDays(29).toNanos();
-    long kept = answered(pepsi, read(APP, "tenants/pepsi/db/a", 1, 9));
+    long kept = recordAccesses(pepsi, read(APP, "tenants/pepsi/db/a", 1, 9));
     f.clock += Duration.ofDays(1).toNanos();
     f.put(0, "other", "{}");
-    assertThat(found(of(pepsi, "", "", "tenants/pepsi/db/"))).hasSize(4);
+    assertThat(query(filter(pepsi, "", "", "tenants/pepsi/db/"))).hasSize(4);
 
     ExpiredRecords expired = f.store.expired();
     long end = expired.end(f.store.state(), 30);
@@ -404,10 +404,10 @@ class AuditIndexTest {
     assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Place(pepsi, Records.ANSWERS), List.of(old)));
     f.accept(expired.propose(due.keySet().iterator().next(), List.of(old), StoreFixture.ALICE));
 
-    assertThat(found(of(pepsi, "", "", "tenants/pepsi/db/"))).containsExactlyInAnyOrder(
+    assertThat(query(filter(pepsi, "", "", "tenants/pepsi/db/"))).containsExactlyInAnyOrder(
         "secret put tenants/pepsi/db/a 0",
         "secret get tenants/pepsi/db/a 1");
-    assertThat(found(of(null, OTHER, "", ""))).isEmpty();
+    assertThat(query(filter(null, OTHER, "", ""))).isEmpty();
     assertThat(f.store.log().holds(old, Part.VALUE)).isFalse();
     assertThat(f.store.log().requireEntry(old).event()).isInstanceOf(AuditEvent.AccessRecorded.class);
     assertThat(expired.find(expired.metadata(), 30, 0, end)).isEmpty();
@@ -416,8 +416,8 @@ class AuditIndexTest {
   @Test
   void indexHasNoPlaintextAndResumesAfterReopen() throws Exception {
     f.put(pepsi, "db/creds", "{}");
-    answered(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5));
-    await();
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5));
+    awaitIndex();
     f.store.projections().close();
     long position = index.position();
     index.close();
@@ -435,8 +435,8 @@ class AuditIndexTest {
   @Test
   void damagedIndexIsRebuilt() throws Exception {
     f.put(pepsi, "db/creds", "{}");
-    answered(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5));
-    await();
+    recordAccesses(pepsi, read(APP, "tenants/pepsi/db/creds", 1, 5));
+    awaitIndex();
     f.store.projections().close();
     index.close();
     try (Stream<Path> files = Files.list(directory.resolve("audit"))) {

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("faults")
 class DamagedFilesIT {
 
-  private static final int TRIES = Integer.getInteger("spike.damage.bits", 3);
+  private static final int VARIANTS = Integer.getInteger("spike.damage.bits", 3);
 
   @TempDir
   Path directory;
@@ -88,15 +88,15 @@ class DamagedFilesIT {
   @ParameterizedTest
   @EnumSource
   void damageIsReportedOrHarmless(Damage damage) throws IOException {
-    Path sound = directory.resolve("sound");
-    Map<Long, String> states = history(sound);
+    Path intact = directory.resolve("sound");
+    Map<Long, String> states = history(intact);
     Random random = new Random(damage.ordinal());
     int refused = 0;
-    for (String name : files(sound, "CURRENT", "MANIFEST-", "OPTIONS-", ".sst")) {
-      for (int i = 0; i < (damage == Damage.TRUNCATED || damage == Damage.EMPTY ? 1 : TRIES); i++) {
+    for (String name : files(intact, "CURRENT", "MANIFEST-", "OPTIONS-", ".sst")) {
+      for (int i = 0; i < (damage == Damage.TRUNCATED || damage == Damage.EMPTY ? 1 : VARIANTS); i++) {
         Path victim = directory.resolve("victim");
         FileTrees.delete(victim);
-        FileTrees.copy(sound, victim, _ -> false);
+        FileTrees.copy(intact, victim, _ -> false);
         byte[] before = Files.readAllBytes(victim.resolve(name));
         byte[] after = damage.of(before, random);
         Files.write(victim.resolve(name), after);
@@ -115,12 +115,12 @@ class DamagedFilesIT {
 
   @Test
   void missingFileIsReportedAndNotRecreated() throws IOException {
-    Path sound = directory.resolve("sound");
-    history(sound);
-    for (String name : files(sound, "CURRENT", "MANIFEST-", ".sst")) {
+    Path intact = directory.resolve("sound");
+    history(intact);
+    for (String name : files(intact, "CURRENT", "MANIFEST-", ".sst")) {
       Path victim = directory.resolve("victim");
       FileTrees.delete(victim);
-      FileTrees.copy(sound, victim, _ -> false);
+      FileTrees.copy(intact, victim, _ -> false);
       Files.delete(victim.resolve(name));
       List<String> left = files(victim, "CURRENT", "MANIFEST-", ".sst");
       IOException refused = catchThrowableOfType(IOException.class, () -> EventStore.open(victim));
@@ -131,16 +131,16 @@ class DamagedFilesIT {
   }
 
   /** Fills a store and returns a digest of each state that it flushed, by Raft index. */
-  private static Map<Long, String> history(Path place) throws IOException {
+  private static Map<Long, String> history(Path path) throws IOException {
     Map<Long, String> states = new TreeMap<>(Map.of(-1L, ""));
-    try (StoreFixture f = StoreFixture.initialized(place)) {
+    try (StoreFixture f = StoreFixture.initialized(path)) {
       // Too few rounds to trigger compaction, so every file in the directory is needed.
       for (int round = 0; round < 2; round++) {
         for (int i = 0; i < 25; i++) {
           f.put(0, "p" + i, "{\"value\":\"" + "x".repeat(100) + round + "\"}");
         }
         f.accept(f.encrypt(0, Mutation.of("p1", new SecretCommand.DestroyVersions(List.of()))));
-        Path copy = place.resolveSibling("copy-" + round);
+        Path copy = path.resolveSibling("copy-" + round);
         f.store.replica().copyTo(copy);
         states.put(f.store.state().raft().index(), digest(f.store.log()));
       }
@@ -187,8 +187,8 @@ class DamagedFilesIT {
     }
   }
 
-  private static List<String> files(Path place, String... kinds) throws IOException {
-    try (Stream<Path> all = Files.list(place)) {
+  private static List<String> files(Path store, String... kinds) throws IOException {
+    try (Stream<Path> all = Files.list(store)) {
       return all.map(path -> path.getFileName().toString())
           .filter(name -> Stream.of(kinds).anyMatch(kind -> name.startsWith(kind) || name.endsWith(kind))).sorted()
           .toList();

@@ -38,7 +38,7 @@ class DamagedRowsTest {
 
   /** Encrypts a proposal about an existing secret. */
   @FunctionalInterface
-  private interface Again {
+  private interface ProposalFactory {
     byte[] encrypt(StoreFixture f, int tenant, int secret);
   }
 
@@ -47,14 +47,14 @@ class DamagedRowsTest {
 
   @Test
   void unreadableSecretIsNotTreatedAsAbsent() throws IOException {
-    endsBeforeItDecides(Header::stream, (f, tenant, victim) -> f.encrypt(tenant,
+    assertFailsBeforeDeciding(Header::stream, (f, tenant, victim) -> f.encrypt(tenant,
         Mutation.of(path(victim), new SecretCommand.WriteSecret(OptionalLong.of(0), 10),
             "{}".getBytes(StandardCharsets.UTF_8))));
   }
 
   @Test
   void unreadableRequestRecordIsNotExecutedAgain() throws IOException {
-    endsBeforeItDecides(Header::request,
+    assertFailsBeforeDeciding(Header::request,
         (f, tenant, victim) -> f.encrypt(tenant, request(victim), StoreFixture.write(path(victim), "{}")));
   }
 
@@ -62,8 +62,8 @@ class DamagedRowsTest {
    * @param name selects the key of the row to damage from the entry that wrote the secret
    * @param proposal builds a proposal that needs the row
    */
-  private void endsBeforeItDecides(Function<Header, Blinded> name,
-      Again proposal) throws IOException {
+  private void assertFailsBeforeDeciding(Function<Header, Blinded> name,
+      ProposalFactory proposal) throws IOException {
     Path store = directory.resolve("store");
     byte[] encrypted;
     byte[] damaged;
@@ -81,13 +81,13 @@ class DamagedRowsTest {
     }
     damage(store, damaged);
     try (EventStore reopened = EventStore.open(store)) {
-      List<DamagedException> told = new ArrayList<>();
-      reopened.log().onDamage(told::add);
+      List<DamagedException> reported = new ArrayList<>();
+      reopened.log().onDamage(reported::add);
       long before = reopened.state().sequence();
       byte[] batch = BatchFrame.encode(clock, List.of(encrypted));
       assertThatThrownBy(() -> reopened.replica().apply(new RaftPosition(1, LATER), batch))
           .hasCauseInstanceOf(DamagedException.class);
-      assertThat(told).isNotEmpty();
+      assertThat(reported).isNotEmpty();
       assertThat(reopened.state().sequence()).isEqualTo(before);
     }
   }
@@ -120,7 +120,7 @@ class DamagedRowsTest {
   }
 
   /**
-   * RocksDB follows a key with eight bytes, a type and a sequence number, which tell it from a name inside an entry.
+   * RocksDB follows a key with eight bytes, a type and a sequence number, unlike a name inside an entry.
    */
   private static int rowWithKey(byte[] table, byte[] end) {
     for (int at = 0; at + end.length + 8 <= table.length; at++) {

@@ -11,8 +11,8 @@ class EntryTimesTest {
 
   private static final int LONG = 1_000_000;
 
-  private final EntryTimes known = new EntryTimes();
-  private int looks;
+  private final EntryTimes entryTimes = new EntryTimes();
+  private int lookups;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
@@ -35,8 +35,8 @@ class EntryTimesTest {
     Random random = new Random(1);
     for (int newest = 1; newest < LONG; newest += 1 + newest / 8) {
       for (int i = 0; i < 1000; i++) {
-        long wanted = random.nextLong(newest + 1L);
-        assertThat(find(1000 * wanted + 999, newest)).isEqualTo(wanted);
+        long expected = random.nextLong(newest + 1L);
+        assertThat(find(1000 * expected + 999, newest)).isEqualTo(expected);
       }
     }
   }
@@ -48,30 +48,30 @@ class EntryTimesTest {
     for (int i = 0; i < 100_000; i++) {
       find(random.nextLong(1000L * LONG), LONG);
     }
-    looks = 0;
+    lookups = 0;
     for (int i = 0; i < 1000; i++) {
       find(random.nextLong(1000L * LONG), LONG);
     }
-    assertThat(looks / 1000.0).isLessThan(5);
+    assertThat(lookups / 1000.0).isLessThan(5);
   }
 
   @Test
   void repeatedInstantIsCachedAsLogGrows() {
     for (int newest = 500_000; newest < 500_010; newest++) {
-      looks = 0;
+      lookups = 0;
       assertThat(find(499_000_500, newest)).isEqualTo(499_000);
-      assertThat(looks).isLessThan(newest == 500_000 ? 20 : 2);
+      assertThat(lookups).isLessThan(newest == 500_000 ? 20 : 2);
     }
   }
 
   private long find(long[] times, long instant) {
-    return known.find(instant, times.length - 1, at -> times[Math.toIntExact(at)]);
+    return entryTimes.find(instant, times.length - 1, at -> times[Math.toIntExact(at)]);
   }
 
   /** Searches a log that has one entry per microsecond. */
   private long find(long instant, int newest) {
-    return known.find(instant, newest, at -> {
-      looks++;
+    return entryTimes.find(instant, newest, at -> {
+      lookups++;
       return 1000 * at;
     });
   }

@@ -42,13 +42,13 @@ class GrowthIT {
   private static final int SHORT = 2_000;
   private static final int LONG = 20_000;
   /** The number of entries per measurement. */
-  private static final int STRETCH = 1_000;
+  private static final int SAMPLE_SIZE = 1_000;
   /**
    * Log time between entries, large enough that the request window reaches its steady state well within the short log.
    */
   private static final long STEP = 2_000_000_000;
-  private static final double CHANCE = 1.05;
-  private static final int FEW_READS = 20;
+  private static final double TOLERANCE = 1.05;
+  private static final int MAX_READS_PER_ENTRY = 20;
 
   @TempDir
   Path directory;
@@ -135,7 +135,7 @@ class GrowthIT {
   @Test
   void applyCostDoesNotGrowWithLogLength() throws IOException {
     CountedRows rows = new CountedRows();
-    Map<Integer, Work> stretches = new TreeMap<>();
+    Map<Integer, Work> samples = new TreeMap<>();
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"))) {
       int tenant = f.createTenant("pepsi");
       Work before = rows.work();
@@ -146,22 +146,22 @@ class GrowthIT {
           rows.apply(entry);
         }
         f.raftLog.clear();
-        if (i % STRETCH == 0) {
-          stretches.put(i, rows.work().since(before));
+        if (i % SAMPLE_SIZE == 0) {
+          samples.put(i, rows.work().since(before));
           before = rows.work();
         }
       }
       assertThat(rows.state.root()).as("the real store reached the same state").isEqualTo(f.store.state().root());
     }
-    Work young = Optional.ofNullable(stretches.get(SHORT)).orElseThrow();
-    Work old = Optional.ofNullable(stretches.get(LONG)).orElseThrow();
-    System.out.println("of " + STRETCH + " entries up to number " + SHORT + " " + young + ", up to number " + LONG + " "
+    Work shortLog = Optional.ofNullable(samples.get(SHORT)).orElseThrow();
+    Work old = Optional.ofNullable(samples.get(LONG)).orElseThrow();
+    System.out.println("of " + SAMPLE_SIZE + " entries up to number " + SHORT + " " + shortLog + ", up to number " + LONG + " "
         + old);
-    assertThat((double) old.written).isLessThan(young.written * CHANCE);
-    assertThat((double) old.bytes).isLessThan(young.bytes * CHANCE);
-    assertThat((double) old.read).isLessThan(young.read * CHANCE);
+    assertThat((double) old.written).isLessThan(shortLog.written * TOLERANCE);
+    assertThat((double) old.bytes).isLessThan(shortLog.bytes * TOLERANCE);
+    assertThat((double) old.read).isLessThan(shortLog.read * TOLERANCE);
     assertThat(old.read).as("a window record is read once when it expires, not with every earlier entry")
-        .isLessThan(FEW_READS * STRETCH);
+        .isLessThan(MAX_READS_PER_ENTRY * SAMPLE_SIZE);
   }
 
   /** A mix of new secrets, new versions, removals, denials, state roots and checkpoints. */

@@ -51,11 +51,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostileEntriesIT {
 
   private static final int ROUNDS = Integer.getInteger("spike.property.hostile", 600);
-  private static final int BETWEEN_LOOKS = 100;
+  private static final int CHECK_INTERVAL = 100;
   private static final String CALLER = "spiffe://spike.ist/steady";
 
   /** The kinds for which no hostile proposal can be accepted, with the reason. */
-  private static final Map<EntryKind, String> NEVER_TAKEN = Map.of(
+  private static final Map<EntryKind, String> NEVER_ACCEPTED = Map.of(
       EntryKind.INITIALIZED, "the store is already initialized",
       EntryKind.ROOT_ROTATION_CLOSED, "all keys must be rewrapped first, and only the target tenant's are",
       EntryKind.EPOCH_STARTED, "only a restore produces it",
@@ -64,16 +64,16 @@ class HostileEntriesIT {
       EntryKind.TENANT_PAYLOADS_ERASED, "no tenant is erased",
       EntryKind.TENANT_ERASURE_CERTIFIED, "no tenant is erased",
       EntryKind.CHECKPOINTED, "it needs the log key's signature on the current tree");
-  private static final Set<EntryKind> TAKEN = EnumSet.noneOf(EntryKind.class);
+  private static final Set<EntryKind> ACCEPTED = EnumSet.noneOf(EntryKind.class);
 
   @TempDir
   private Path directory = Path.of("");
 
   /** A kind that is always rejected proves nothing, so each kind must be accepted in some round of some seed. */
   @AfterAll
-  static void everyKindWasTakenButThoseThatCannotBe() {
-    assertThat(TAKEN).as("kinds for which a hostile proposal was accepted").isEqualTo(
-        EnumSet.complementOf(EnumSet.copyOf(NEVER_TAKEN.keySet())));
+  static void assertEveryPossibleKindWasAccepted() {
+    assertThat(ACCEPTED).as("kinds for which a hostile proposal was accepted").isEqualTo(
+        EnumSet.complementOf(EnumSet.copyOf(NEVER_ACCEPTED.keySet())));
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -83,15 +83,15 @@ class HostileEntriesIT {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("unsealed"));
         EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
       int steady = f.createTenant("steady");
-      int prey = f.createTenant("prey");
+      int target = f.createTenant("target");
       f.put(steady, "steady", "{\"a\":1}");
-      f.put(prey, "prey-0", "{}");
+      f.put(target, "target-0", "{}");
       f.accept(f.encrypt(steady,
           Mutation.of("steady", new PolicyCommand.WritePolicy(OptionalLong.empty()),
               new PolicyText("^" + CALLER + "$", "^steady$",
                   List.of(Permission.READ), PatternForm.INNER).encode())));
       int copied = 0;
-      try (HostileProposals hostile = new HostileProposals(f.store, f.rootKey(), prey, "steady", random)) {
+      try (HostileProposals hostile = new HostileProposals(f.store, f.rootKey(), target, "steady", random)) {
         for (int round = 1; round <= ROUNDS; round++) {
           EntryKind kind = EntryKind.values()[random.nextInt(EntryKind.values().length)];
           if (kind == EntryKind.FEATURE_LEVEL_RAISED && seed % 2 == 1
@@ -100,16 +100,16 @@ class HostileEntriesIT {
             continue;
           }
           f.clock += random.nextInt(30) == 0 ? PruneDecider.HISTORY : 2 * CheckpointDecider.INTERVAL;
-          byte[] proposal = hostile.next(kind, random.nextBoolean() ? steady : prey, f.clock);
+          byte[] proposal = hostile.next(kind, random.nextBoolean() ? steady : target, f.clock);
           if (f.apply(proposal).getFirst() instanceof Outcome.Accepted) {
-            TAKEN.add(kind);
+            ACCEPTED.add(kind);
           }
           unseal(f);
           copied = copy(f, sealed, copied);
-          if (round % BETWEEN_LOOKS == 0) {
-            isServed(f.store, steady);
+          if (round % CHECK_INTERVAL == 0) {
+            assertServed(f.store, steady);
             f.unseal(sealed);
-            isServed(sealed, steady);
+            assertServed(sealed, steady);
             sealed.unsealing().seal();
             f.put(steady, "steady", "{\"a\":1}");
           }
@@ -123,14 +123,14 @@ class HostileEntriesIT {
   void storeWithoutSystemKeysStaysSealed() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("sound"));
         EventStore store = EventStore.open(directory.resolve("faulty"))) {
-      Proposal sound = ProposalReader.decode(ByteString.copyFrom(f.initializeProposal())).orElseThrow();
-      EncryptedCommand command = sound.commands().getFirst();
+      Proposal valid = ProposalReader.decode(ByteString.copyFrom(f.initializeProposal())).orElseThrow();
+      EncryptedCommand command = valid.commands().getFirst();
       Payload none = Payload.clear(Part.KEYS, WrappedKey.encode(List.of()));
       EncryptedCommand faulty = new EncryptedCommand(command.command(), command.stream(), 1, List.of(),
           List.of(command.part(Part.DESCRIPTOR).orElseThrow(),
               new EncryptedPart(new PartInfo(Part.KEYS, none.size(), none.commitment()), none.stored())));
       store.replica().apply(new RaftPosition(1, 0), BatchFrame.encode(f.clock,
-          List.of(new Proposal(0, sound.actor(), sound.request(), 0, 0, 0, 1, List.of(faulty)).encode())));
+          List.of(new Proposal(0, valid.actor(), valid.request(), 0, 0, 0, 1, List.of(faulty)).encode())));
       assertThatThrownBy(() -> f.unseal(store)).isInstanceOf(IllegalStateException.class)
           .hasMessage("cannot unwrap the keys of the system tenant");
       assertThat(store.unsealing().isUnsealed()).isFalse();
@@ -155,7 +155,7 @@ class HostileEntriesIT {
     return f.raftLog.size();
   }
 
-  private static void isServed(EventStore store, int steady) {
+  private static void assertServed(EventStore store, int steady) {
     assertThat(store.tenants().number("steady")).contains(steady);
     assertThat(store.secrets().paths("", store.state())).contains("tenants/steady/steady");
     assertThat(store.secrets().find(steady, "steady").flatMap(secret -> secret.live(0)).flatMap(store.secrets()::value))

@@ -73,13 +73,13 @@ import java.util.stream.LongStream;
 final class HostileProposals implements AutoCloseable {
 
   /** The names of the affected secrets, policies and tenants. */
-  private static final List<String> NAMES = List.of("prey-0", "prey-1", "prey-2");
+  private static final List<String> NAMES = List.of("target-0", "target-1", "target-2");
   private static final long FIVE_MINUTES = 5L * 60 * 1_000_000_000;
 
   private final EventStore store;
   private final Random random;
-  private final int prey;
-  private final String lie;
+  private final int target;
+  private final String falseName;
   private final RootKey root;
   private final KeyRing keys;
   private long requests;
@@ -87,14 +87,14 @@ final class HostileProposals implements AutoCloseable {
   /**
    * The store's tenants must still have their first keys.
    *
-   * @param prey the tenant whose keys may be changed
-   * @param lie a name that descriptors sometimes claim falsely
+   * @param target the tenant whose keys may be changed
+   * @param falseName a name that descriptors sometimes claim falsely
    */
-  HostileProposals(EventStore store, byte[] rootKey, int prey, String lie, Random random) {
+  HostileProposals(EventStore store, byte[] rootKey, int target, String falseName, Random random) {
     this.store = store;
     this.random = random;
-    this.prey = prey;
-    this.lie = lie;
+    this.target = target;
+    this.falseName = falseName;
     byte[] clusterId = cluster().clusterId();
     this.root = new RootKey(SecretBytes.copyOf(rootKey), clusterId, 1);
     this.keys = new KeyRing(store.log(), RootKeys.of(new RootKey(SecretBytes.copyOf(rootKey), clusterId, 1)),
@@ -144,26 +144,26 @@ final class HostileProposals implements AutoCloseable {
       case RECOVERY_SHARDS_GIVEN -> new ClusterEvent.RecoveryShardsGiven(cluster().rootEpoch());
       case ROOT_ROTATION_STARTED -> new ClusterEvent.RootRotationStarted(cluster().rootEpoch() + 1, 2, 1, bytes(32),
           List.of(bytes(32), bytes(32)), true);
-      case KEYS_REWRAPPED -> new ClusterEvent.KeysRewrapped(cluster().rootEpoch(), rowsOfPrey());
+      case KEYS_REWRAPPED -> new ClusterEvent.KeysRewrapped(cluster().rootEpoch(), targetKeyRows());
       case ROOT_ROTATION_CLOSED -> new ClusterEvent.RootRotationClosed(cluster().rootEpoch(), true);
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(cluster().clusterEpoch() + 1, store.state().sequence());
       case TENANT_CREATED -> new TenantEvent.TenantCreated(cluster().largestTenant() + random.nextInt(3));
-      case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(prey);
+      case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(target);
       case PAYLOADS_ENCRYPTED_ANEW -> reencrypt();
-      case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(prey, random.nextInt(4), tenant().named());
-      case CIPHER_KEY_IMPORTED -> new TenantEvent.CipherKeyImported(prey);
-      case CIPHER_KEY_ROTATED -> new TenantCommand.RotateCipherKey(prey);
+      case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(target, random.nextInt(4), tenant().named());
+      case CIPHER_KEY_IMPORTED -> new TenantEvent.CipherKeyImported(target);
+      case CIPHER_KEY_ROTATED -> new TenantCommand.RotateCipherKey(target);
       // Never suspends the tenant, which would mask other damage.
       case TENANT_CHANGED ->
-        new TenantEvent.TenantChanged(prey, new TenantSettings(Map.of(TenantSetting.CLOSED_TO_OPERATOR,
+        new TenantEvent.TenantChanged(target, new TenantSettings(Map.of(TenantSetting.CLOSED_TO_OPERATOR,
             (long) random.nextInt(2), TenantSetting.MAX_REQUESTS, random.nextLong(Long.MAX_VALUE))));
-      case TENANT_KEYS_MOVED -> new TenantCommand.MoveKeys(new TenantEvent.TenantKeysMoved(prey, 1, bytes(32),
+      case TENANT_KEYS_MOVED -> new TenantCommand.MoveKeys(new TenantEvent.TenantKeysMoved(target, 1, bytes(32),
           List.of(bytes(32)), List.of(tenant().named())), tenant().last());
       // Never erases the tenant, which would mask other damage.
       case TENANT_ERASED -> new TenantEvent.TenantErased(0);
-      case TENANT_KEYS_ERASED -> new TenantEvent.TenantKeysErased(prey, tenant().named());
-      case TENANT_PAYLOADS_ERASED -> new TenantEvent.TenantPayloadsErased(prey, random.nextLong());
-      case TENANT_ERASURE_CERTIFIED -> new TenantEvent.TenantErasureCertified(prey, random.nextLong());
+      case TENANT_KEYS_ERASED -> new TenantEvent.TenantKeysErased(target, tenant().named());
+      case TENANT_PAYLOADS_ERASED -> new TenantEvent.TenantPayloadsErased(target, random.nextLong());
+      case TENANT_ERASURE_CERTIFIED -> new TenantEvent.TenantErasureCertified(target, random.nextLong());
       case SECRET_WRITTEN -> new SecretCommand.WriteSecret(OptionalLong.empty(), 1 + random.nextInt(3));
       case SECRET_DELETED -> new SecretCommand.DeleteVersions(numbers());
       case SECRET_UNDELETED -> new SecretCommand.UndeleteVersions(numbersOf(hidden(versions)));
@@ -199,7 +199,7 @@ final class HostileProposals implements AutoCloseable {
 
   /** Removes records that still exist and are sometimes old enough. */
   private Command removal() {
-    int of = random.nextBoolean() ? prey : 1;
+    int of = random.nextBoolean() ? target : 1;
     RetentionHead.Records which = RetentionHead.Records.of(1 + random.nextInt(2));
     List<Long> entries = LongStream.rangeClosed(store.log().retention(of).removed(which) + 1, store.state().sequence())
         .filter(sequence -> {
@@ -210,7 +210,7 @@ final class HostileProposals implements AutoCloseable {
   }
 
   private Tenant tenant() {
-    return Optional.ofNullable(store.state().tenants().get(prey)).orElseThrow();
+    return Optional.ofNullable(store.state().tenants().get(target)).orElseThrow();
   }
 
   private List<Long> numbers() {
@@ -231,11 +231,11 @@ final class HostileProposals implements AutoCloseable {
         : versions.stream().map(Version::sequence).toList();
   }
 
-  private List<Long> rowsOfPrey() {
+  private List<Long> targetKeyRows() {
     List<Long> rows = new ArrayList<>();
     store.log().keys((sequence, stored) -> {
       if (sequence < cluster().root().since() && !rowOf(sequence).isEmpty()
-          && rowOf(sequence).stream().allMatch(key -> key.tenant() == prey)) {
+          && rowOf(sequence).stream().allMatch(key -> key.tenant() == target)) {
         rows.add(sequence);
       }
       return true;
@@ -261,7 +261,7 @@ final class HostileProposals implements AutoCloseable {
     for (long sequence = tenant.reencrypted() + 1; sequence <= upTo; sequence++) {
       Header header = store.log().requireEntry(sequence).header();
       for (PartInfo info : header.parts()) {
-        if (header.tenant() == prey && TenantKeyDecider.isEncrypted(info.part())
+        if (header.tenant() == target && TenantKeyDecider.isEncrypted(info.part())
             && store.log().payload(sequence, info.part()).filter(p -> Payload.epoch(p) != tenant.keyEpoch())
                 .isPresent()) {
           renewed.add(new TenantCommand.EncryptAnew.Renewed(new PayloadKey(sequence, info.part()),
@@ -269,12 +269,12 @@ final class HostileProposals implements AutoCloseable {
         }
       }
     }
-    return new TenantCommand.EncryptAnew(prey, tenant.keyEpoch(), upTo, renewed);
+    return new TenantCommand.EncryptAnew(target, tenant.keyEpoch(), upTo, renewed);
   }
 
-  private EncryptedCommand encrypted(EntryKind wished, TenantKeys of, Blinded request, int ordinal) {
+  private EncryptedCommand encrypted(EntryKind requested, TenantKeys of, Blinded request, int ordinal) {
     String name = NAMES.get(random.nextInt(NAMES.size()));
-    Command command = command(wished, store.log().secret(of.tenant(), of.stream(Subject.SECRET, name))
+    Command command = command(requested, store.log().secret(of.tenant(), of.stream(Subject.SECRET, name))
         .map(Secret::versions).orElse(List.of()));
     EntryKind kind = command.kind();
     Blinded stream = stream(command, of, name);
@@ -288,7 +288,7 @@ final class HostileProposals implements AutoCloseable {
     List<EncryptedPart> parts = new ArrayList<>();
     if (!keyless) {
       String claimed = switch (random.nextInt(4)) {
-        case 0 -> lie;
+        case 0 -> falseName;
         case 1 -> random.nextBoolean() ? "" : "x".repeat(100_000);
         default -> name;
       };
@@ -299,9 +299,9 @@ final class HostileProposals implements AutoCloseable {
       parts.add(part(of, epoch, new Payload.Context(context.clusterId(), of.tenant(), stream, kind, Part.VALUE, request,
           ordinal), value()));
     }
-    List<WrappedKey> brought = brought(command);
-    if (!brought.isEmpty()) {
-      parts.add(clear(Part.KEYS, WrappedKey.encode(brought)));
+    List<WrappedKey> attached = keysFor(command);
+    if (!attached.isEmpty()) {
+      parts.add(clear(Part.KEYS, WrappedKey.encode(attached)));
     }
     if (!kind.control() && ordinal == 0) {
       parts.add(clear(Part.REQUEST, bytes(random.nextInt(40))));
@@ -347,16 +347,16 @@ final class HostileProposals implements AutoCloseable {
   }
 
   /** Keys that pass validation, although almost none is usable. */
-  private List<WrappedKey> brought(Command command) {
+  private List<WrappedKey> keysFor(Command command) {
     int current = cluster().rootEpoch();
     return switch (command) {
       case TenantEvent.TenantCreated c -> tenantKeys(c.number());
       case ClusterEvent.Initialized _ -> tenantKeys(0);
-      case TenantEvent.CipherKeyImported _ -> List.of(key(WrappedKey.Type.IMPORTED_CIPHER, prey, 0, current));
+      case TenantEvent.CipherKeyImported _ -> List.of(key(WrappedKey.Type.IMPORTED_CIPHER, target, 0, current));
       case TenantCommand.RotateTenantKey _ ->
-        List.of(key(WrappedKey.Type.TENANT, prey, tenant().keyEpoch() + 1, current));
+        List.of(key(WrappedKey.Type.TENANT, target, tenant().keyEpoch() + 1, current));
       case TenantCommand.RotateCipherKey _ ->
-        List.of(key(WrappedKey.Type.CIPHER, prey, tenant().cipherEpoch() + 1, current));
+        List.of(key(WrappedKey.Type.CIPHER, target, tenant().cipherEpoch() + 1, current));
       case ClusterEvent.RootRotationStarted c -> List.of(key(WrappedKey.Type.SHARE_SET, 0, 0, c.rootEpoch()),
           key(WrappedKey.Type.ROOT, 0, c.rootEpoch(), current), key(WrappedKey.Type.ROOT, 0, current, c.rootEpoch()),
           key(WrappedKey.Type.SHARE_SET, 0, 0, current));
@@ -365,28 +365,28 @@ final class HostileProposals implements AutoCloseable {
           .map(key -> key(key.type(), key.tenant(), key.keyEpoch(), current)).toList();
       case TenantCommand.MoveKeys c -> store.log().payload(c.moved().entries().getFirst(), Part.KEYS).isEmpty()
           ? List.of()
-          : rowOf(c.moved().entries().getFirst()).stream().map(key -> key.tenant() == prey
-              ? new WrappedKey(key.type(), prey, key.keyEpoch(), key.rootEpoch(), bytes(88))
+          : rowOf(c.moved().entries().getFirst()).stream().map(key -> key.tenant() == target
+              ? new WrappedKey(key.type(), target, key.keyEpoch(), key.rootEpoch(), bytes(88))
               : key).toList();
       case TenantEvent.TenantKeyRetired c -> store.log().payload(c.entry(), Part.KEYS).isEmpty()
           ? List.of()
-          : rowOf(c.entry()).stream().filter(key -> !TenantKeyDecider.isKey(key, prey, c.epoch())).toList();
+          : rowOf(c.entry()).stream().filter(key -> !TenantKeyDecider.isKey(key, target, c.epoch())).toList();
       default -> List.of();
     };
   }
 
   private List<WrappedKey> tenantKeys(int number) {
     int current = cluster().rootEpoch();
-    List<WrappedKey> brought = new ArrayList<>(List.of(key(WrappedKey.Type.TENANT, number, 1, current),
+    List<WrappedKey> attached = new ArrayList<>(List.of(key(WrappedKey.Type.TENANT, number, 1, current),
         key(WrappedKey.Type.CIPHER, number, 1, current), key(WrappedKey.Type.NAME, number, 0, current)));
     if (random.nextInt(3) == 0) {
       // Add newer keys for other tenants, and a log signing key.
       for (int tenant : store.state().tenants().keySet()) {
-        brought.add(key(WrappedKey.Type.TENANT, tenant, 99, current));
+        attached.add(key(WrappedKey.Type.TENANT, tenant, 99, current));
       }
-      brought.add(key(WrappedKey.Type.LOG, 0, 1, current));
+      attached.add(key(WrappedKey.Type.LOG, 0, 1, current));
     }
-    return brought;
+    return attached;
   }
 
   private WrappedKey key(WrappedKey.Type type, int tenant, int epoch, int rootEpoch) {

@@ -163,8 +163,8 @@ class Invariant03ReplayIT {
           case 2 -> new DenialMutation(path, "read", new AuditEvent.AccessDenied("nexus-1", 1, f.clock, f.clock));
           default -> StoreFixture.write(path, "{\"i\":\"" + i + "\"}");
         };
-        boolean ofKeys = mutation instanceof TenantMutation;
-        proposals.add(f.encrypt(ofKeys || random.nextBoolean() ? 0 : pepsi, mutation));
+        boolean isKeyChange = mutation instanceof TenantMutation;
+        proposals.add(f.encrypt(isKeyChange || random.nextBoolean() ? 0 : pepsi, mutation));
       }
       if (random.nextInt(4) == 0) {
         proposals.add(proposals.getFirst());

@@ -27,40 +27,40 @@ class NewRequestsTest {
         Change.put(Family.REQUESTS, Keys.age(1000 + sequence, sequence), key(sequence)), removed));
   }
 
-  private long newOnes(long first, long last, long removed) {
+  private long countNew(long first, long last, long removed) {
     return LongStream.rangeClosed(first, last).filter(sequence -> requests.isNew(key(sequence), removed)).count();
   }
 
   @Test
   void filterHasNoFalseNegativesAndFewFalsePositives() {
     write(1, FILTERS * RECORDS, 0);
-    assertThat(newOnes(1, FILTERS * RECORDS, 0)).isZero();
-    assertThat(newOnes(100_001, 110_000, 0)).isGreaterThan(9_500);
+    assertThat(countNew(1, FILTERS * RECORDS, 0)).isZero();
+    assertThat(countNew(100_001, 110_000, 0)).isGreaterThan(9_500);
   }
 
   @Test
   void nothingIsNewUntilPreexistingRecordsExpire() {
     requests = new NewRequests(50, RECORDS, FILTERS);
     write(51, 60, 0);
-    assertThat(newOnes(1, 60, 0)).isZero();
-    assertThat(newOnes(1, 60, 49)).isZero();
-    assertThat(newOnes(1, 60, 50)).isEqualTo(50);
+    assertThat(countNew(1, 60, 0)).isZero();
+    assertThat(countNew(1, 60, 49)).isZero();
+    assertThat(countNew(1, 60, 50)).isEqualTo(50);
   }
 
   @Test
   void overflowForcesLookupsUntilRecordsExpire() {
     write(1, FILTERS * RECORDS + 1, 0);
-    assertThat(newOnes(1, FILTERS * RECORDS + 1, 0)).isZero();
-    assertThat(newOnes(100_001, 100_100, 0)).isZero();
-    assertThat(newOnes(RECORDS + 1, FILTERS * RECORDS + 1, RECORDS)).isZero();
-    assertThat(newOnes(100_001, 100_100, RECORDS)).isPositive();
+    assertThat(countNew(1, FILTERS * RECORDS + 1, 0)).isZero();
+    assertThat(countNew(100_001, 100_100, 0)).isZero();
+    assertThat(countNew(RECORDS + 1, FILTERS * RECORDS + 1, RECORDS)).isZero();
+    assertThat(countNew(100_001, 100_100, RECORDS)).isPositive();
   }
 
   @Test
   void filtersExpireWithTheirRecords() {
     write(1, FILTERS * RECORDS, 0);
     write(FILTERS * RECORDS + 1, FILTERS * RECORDS + 1, FILTERS * RECORDS);
-    assertThat(newOnes(1, FILTERS * RECORDS, FILTERS * RECORDS)).isGreaterThan(FILTERS * RECORDS - 10);
-    assertThat(newOnes(FILTERS * RECORDS + 1, FILTERS * RECORDS + 1, FILTERS * RECORDS)).isZero();
+    assertThat(countNew(1, FILTERS * RECORDS, FILTERS * RECORDS)).isGreaterThan(FILTERS * RECORDS - 10);
+    assertThat(countNew(FILTERS * RECORDS + 1, FILTERS * RECORDS + 1, FILTERS * RECORDS)).isZero();
   }
 }

@@ -69,7 +69,7 @@ class RandomHistoryIT {
       }
       int commands = 0;
       while (commands < COMMANDS) {
-        commands += applySome(live, tenants, random, written);
+        commands += applyRandomBatch(live, tenants, random, written);
         mirror.catchUp(live);
         assertThat(mirror.store.state().root()).as("root after %d commands", commands)
             .isEqualTo(live.store.state().root());
@@ -84,18 +84,18 @@ class RandomHistoryIT {
         assertThat(mirror.store.secrets().paths("", end)).isEqualTo(live.store.secrets().paths("", end));
         assertThat(policies(mirror.store, tenant)).isEqualTo(policies(live.store, tenant));
         assertThat(live.store.policies().of(tenant).size()).isPositive();
-        nothingVanished(live.store, tenant, written);
-        nothingVanished(mirror.store, tenant, written);
-        readable(live.store, tenant, written);
-        readable(mirror.store, tenant, written);
+        assertNoVersionLost(live.store, tenant, written);
+        assertNoVersionLost(mirror.store, tenant, written);
+        assertValuesReadable(live.store, tenant, written);
+        assertValuesReadable(mirror.store, tenant, written);
       }
     }
   }
 
-  private static int applySome(StoreFixture live, List<Integer> tenants, Random random, Map<String, String> written) {
+  private static int applyRandomBatch(StoreFixture live, List<Integer> tenants, Random random, Map<String, String> written) {
     List<byte[]> proposals = new ArrayList<>();
     List<List<String>> writes = new ArrayList<>();
-    List<Integer> places = new ArrayList<>();
+    List<Integer> proposalTenants = new ArrayList<>();
     int commands = 0;
     for (int n = 1 + random.nextInt(6); n > 0; n--) {
       int tenant = tenants.get(random.nextInt(tenants.size()));
@@ -110,7 +110,7 @@ class RandomHistoryIT {
       commands += mutations.length;
       proposals.add(live.encrypt(tenant, "r" + random.nextLong(), mutations));
       writes.add(values);
-      places.add(tenant);
+      proposalTenants.add(tenant);
     }
     if (random.nextInt(5) == 0) {
       // A retry in the same batch.
@@ -123,7 +123,7 @@ class RandomHistoryIT {
     List<Outcome> outcomes = live.apply(proposals.toArray(byte[][]::new));
     for (int i = 0; i < writes.size(); i++) {
       if (outcomes.get(i) instanceof Outcome.Accepted accepted) {
-        note(places.get(i), writes.get(i), accepted, written);
+        recordWrites(proposalTenants.get(i), writes.get(i), accepted, written);
       }
     }
     if (random.nextInt(20) == 0) {
@@ -136,7 +136,7 @@ class RandomHistoryIT {
     return commands;
   }
 
-  private static void note(int tenant, List<String> writes, Outcome.Accepted accepted, Map<String, String> written) {
+  private static void recordWrites(int tenant, List<String> writes, Outcome.Accepted accepted, Map<String, String> written) {
     for (int i = 0; i < writes.size(); i++) {
       if (!writes.get(i).isEmpty()) {
         String[] write = writes.get(i).split("\n", -1);
@@ -173,7 +173,7 @@ class RandomHistoryIT {
    * Version numbers have no gaps and only the lowest are dropped, so each acknowledged version exists or is below the
    * oldest.
    */
-  private static void nothingVanished(EventStore store, int tenant, Map<String, String> written) {
+  private static void assertNoVersionLost(EventStore store, int tenant, Map<String, String> written) {
     for (String key : written.keySet()) {
       String[] parts = key.split(" ", -1);
       if (parts[0].equals(String.valueOf(tenant))) {
@@ -187,7 +187,7 @@ class RandomHistoryIT {
   }
 
   /** Every version that was not destroyed has its acknowledged value. */
-  private static void readable(EventStore store, int tenant, Map<String, String> written) {
+  private static void assertValuesReadable(EventStore store, int tenant, Map<String, String> written) {
     for (int i = 0; i < PATHS; i++) {
       String path = "p" + i;
       for (Secret.Version version : store.secrets().find(tenant, path).map(Secret::versions).orElse(List.of())) {
@@ -215,10 +215,10 @@ class RandomHistoryIT {
     Mirror(Path directory, Random random) throws IOException {
       this.directory = directory;
       this.random = random;
-      this.store = EventStore.open(place());
+      this.store = EventStore.open(storePath());
     }
 
-    private Path place() {
+    private Path storePath() {
       return directory.resolve("mirror-" + copies);
     }
 
@@ -235,7 +235,7 @@ class RandomHistoryIT {
         }
         switch (random.nextInt(200)) {
           case 0 -> restart();
-          case 1 -> moveToASnapshot();
+          case 1 -> replaceWithSnapshot();
           default -> {
           }
         }
@@ -244,15 +244,15 @@ class RandomHistoryIT {
 
     private void restart() throws IOException {
       store.close();
-      store = EventStore.open(place());
+      store = EventStore.open(storePath());
     }
 
-    private void moveToASnapshot() throws IOException {
+    private void replaceWithSnapshot() throws IOException {
       Path snapshot = directory.resolve("snapshot-" + copies);
       store.replica().copyTo(snapshot);
       store.close();
       copies++;
-      store = EventStore.open(place());
+      store = EventStore.open(storePath());
       store.replica().replaceWith(snapshot);
     }
 

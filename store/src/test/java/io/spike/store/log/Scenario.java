@@ -78,7 +78,7 @@ final class Scenario {
   }
 
   /** Simulates a version that supports feature levels only up to this one. */
-  Scenario knowing(int level) {
+  Scenario withMaxFeatureLevel(int level) {
     newest = level;
     return this;
   }

@@ -202,8 +202,8 @@ class ScenariosTest {
 
   @Test
   void mixedVersionsDecideIdenticallyUntilLevelRises() {
-    Scenario older = given().knowing(1);
-    Scenario newer = given().knowing(2);
+    Scenario older = given().withMaxFeatureLevel(1);
+    Scenario newer = given().withMaxFeatureLevel(2);
     for (Command command : List.of(WRITE, new AuditEvent.AccessDenied("nexus-2", 1, 5, 6),
         new ClusterEvent.FeatureLevelRaised(3), WRITE, new SecretCommand.DeleteVersions(List.of()))) {
       older.when(command);
@@ -219,7 +219,7 @@ class ScenariosTest {
 
   // ---- access records
 
-  private static AuditEvent.AccessRecorded answers(String node, long start, long first, long last) {
+  private static AuditEvent.AccessRecorded accesses(String node, long start, long first, long last) {
     return new AuditEvent.AccessRecorded(node, start, first, last, new byte[32]);
   }
 
@@ -229,45 +229,45 @@ class ScenariosTest {
 
   @Test
   void accessRecordsAreOrderedAndGapsStayUnfilled() {
-    given().when(answers("n", 5, 1, 3)).then(recorded("n", 5, 1, 3))
-        .when(answers("n", 5, 1, 3)).thenRefused(new Refusal.NothingNew())
-        .when(answers("n", 5, 3, 9)).thenRefused(new Refusal.NothingNew())
-        .when(answers("n", 5, 4, 4)).then(recorded("n", 5, 4, 4))
-        .when(answers("n", 5, 8, 9)).then(recorded("n", 5, 8, 9))
-        .when(answers("n", 5, 5, 7)).thenRefused(new Refusal.NothingNew())
-        .when(answers("m", 5, 1, 1)).then(recorded("m", 5, 1, 1));
+    given().when(accesses("n", 5, 1, 3)).then(recorded("n", 5, 1, 3))
+        .when(accesses("n", 5, 1, 3)).thenRefused(new Refusal.NothingNew())
+        .when(accesses("n", 5, 3, 9)).thenRefused(new Refusal.NothingNew())
+        .when(accesses("n", 5, 4, 4)).then(recorded("n", 5, 4, 4))
+        .when(accesses("n", 5, 8, 9)).then(recorded("n", 5, 8, 9))
+        .when(accesses("n", 5, 5, 7)).thenRefused(new Refusal.NothingNew())
+        .when(accesses("m", 5, 1, 1)).then(recorded("m", 5, 1, 1));
   }
 
   @Test
   void nodeRestartBeginsNewRecordSequence() {
-    given(answers("n", 5, 1, 3)).when(answers("n", 6, 1, 1)).then(recorded("n", 6, 1, 1))
-        .when(answers("n", 5, 4, 4)).thenRefused(new Refusal.NothingNew());
+    given(accesses("n", 5, 1, 3)).when(accesses("n", 6, 1, 1)).then(recorded("n", 6, 1, 1))
+        .when(accesses("n", 5, 4, 4)).thenRefused(new Refusal.NothingNew());
   }
 
   @Test
   void accessRecordsAreAcceptedWhileSealed() {
-    given(new ClusterEvent.Sealed()).when(answers("n", 5, 1, 3)).then(recorded("n", 5, 1, 3));
+    given(new ClusterEvent.Sealed()).when(accesses("n", 5, 1, 3)).then(recorded("n", 5, 1, 3));
   }
 
   @Test
   void malformedAccessRecordsAreRejected() {
-    for (AuditEvent.AccessRecorded wrong : List.of(answers("n", 0, 1, 1), answers("n", 1, 0, 1), answers("n", 1, 2, 1),
-        answers("", 1, 1, 1), new AuditEvent.AccessRecorded("n", 1, 1, 1, new byte[31]))) {
+    for (AuditEvent.AccessRecorded wrong : List.of(accesses("n", 0, 1, 1), accesses("n", 1, 0, 1), accesses("n", 1, 2, 1),
+        accesses("", 1, 1, 1), new AuditEvent.AccessRecorded("n", 1, 1, 1, new byte[31]))) {
       given().when(wrong).thenRefused(new Refusal.Malformed());
     }
   }
 
   @Test
   void recordsAreRemovableOnlyAfterRetention() {
-    AuditEvent answers = new AuditEvent.RecordsRemoved(Records.ANSWERS, List.of(5L));
+    AuditEvent accessRemoval = new AuditEvent.RecordsRemoved(Records.ANSWERS, List.of(5L));
     AuditEvent denials = new AuditEvent.RecordsRemoved(Records.DENIALS, List.of(6L));
-    given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3), answers("n", 5, 1, 3),
-        new AuditEvent.AccessDenied("n", 1, 5, 6)).later(100 * DAY).when(answers).thenRefused(new Refusal.NothingNew())
+    given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3), accesses("n", 5, 1, 3),
+        new AuditEvent.AccessDenied("n", 1, 5, 6)).later(100 * DAY).when(accessRemoval).thenRefused(new Refusal.NothingNew())
         .when(new AuditEvent.RetentionChanged(-1, 0)).thenRefused(new Refusal.Malformed())
-        .and(new AuditEvent.RetentionChanged(101, 200)).when(answers).thenRefused(new Refusal.NothingNew())
+        .and(new AuditEvent.RetentionChanged(101, 200)).when(accessRemoval).thenRefused(new Refusal.NothingNew())
         .later(DAY).when(new AuditEvent.RecordsRemoved(Records.ANSWERS, List.of(6L)))
         .thenRefused(new Refusal.Malformed())
-        .when(answers).then(answers).when(answers).thenRefused(new Refusal.NothingNew())
+        .when(accessRemoval).then(accessRemoval).when(accessRemoval).thenRefused(new Refusal.NothingNew())
         .when(denials).thenRefused(new Refusal.NothingNew())
         .and(new AuditEvent.RetentionChanged(0, 100)).when(denials).then(denials);
   }

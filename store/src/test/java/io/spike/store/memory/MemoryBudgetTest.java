@@ -28,13 +28,13 @@ class MemoryBudgetTest {
   @Test
   void limitBelowMinimumIsRejected() {
     assertThat(new MemoryBudget(384 * MIB, 96 * MIB).refusal())
-        .hasValueSatisfying(why -> assertThat(why).contains("384 MiB", "at least 512 MiB"));
+        .hasValueSatisfying(message -> assertThat(message).contains("384 MiB", "at least 512 MiB"));
   }
 
   @Test
   void oversizedHeapWarnsAndKeepsRocksDbMinimum() {
     MemoryBudget budget = new MemoryBudget(1024 * MIB, 1024 * MIB);
-    assertThat(budget.warning()).hasValueSatisfying(why -> assertThat(why).contains("-Xmx"));
+    assertThat(budget.warning()).hasValueSatisfying(message -> assertThat(message).contains("-Xmx"));
     assertThat(budget.nativeShare(192 * MIB)).isEqualTo(16 * MIB);
   }
 }

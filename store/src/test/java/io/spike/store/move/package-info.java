@@ -1,4 +1,4 @@
-/** Tests of tenants that move. */
+/** Tests of tenant export and import. */
 @NullMarked
 package io.spike.store.move;
 

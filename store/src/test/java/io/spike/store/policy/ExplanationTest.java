@@ -12,12 +12,12 @@ class ExplanationTest {
 
   private static final String ALICE = "spiffe://spike.ist/alice";
 
-  private static ActivePolicy policy(String name, String caller, String path, Permission... may) {
-    return new ActivePolicy(name, 1, 1, 1, 1, new PolicyText(caller, path, List.of(may), PatternForm.FULL));
+  private static ActivePolicy policy(String name, String caller, String path, Permission... permissions) {
+    return new ActivePolicy(name, 1, 1, 1, 1, new PolicyText(caller, path, List.of(permissions), PatternForm.FULL));
   }
 
-  private static List<String> near(PolicySet set, String path, Permission wanted) {
-    return Explanation.of(List.of(set), ALICE, path, wanted).near().stream()
+  private static List<String> near(PolicySet set, String path, Permission permission) {
+    return Explanation.of(List.of(set), ALICE, path, permission).near().stream()
         .map(near -> near.policy().name() + " " + near.missing()).toList();
   }
 
@@ -63,10 +63,10 @@ class ExplanationTest {
       }
       PolicySet set = PolicySet.of("", policies);
       for (String path : List.of("db/a", "db/b", "tenants/a/db", ReservedPaths.ACL)) {
-        for (Permission wanted : Permission.values()) {
-          Explanation told = Explanation.of(List.of(set), ALICE, path, wanted);
-          assertThat(told.allowing()).isEqualTo(set.allowing(ALICE, path, wanted));
-          told.near().forEach(near -> assertThat(near.policy().missing(ALICE, path, path, wanted))
+        for (Permission permission : Permission.values()) {
+          Explanation explanation = Explanation.of(List.of(set), ALICE, path, permission);
+          assertThat(explanation.allowing()).isEqualTo(set.allowing(ALICE, path, permission));
+          explanation.near().forEach(near -> assertThat(near.policy().missing(ALICE, path, path, permission))
               .contains(near.missing()));
         }
       }

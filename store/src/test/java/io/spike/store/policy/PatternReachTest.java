@@ -78,19 +78,19 @@ class PatternReachTest {
     int outside = 0;
     for (int i = 0; i < 2_000; i++) {
       String pattern = (random.nextInt(4) == 0 ? "" : "^") + pattern(random, 3);
-      String as = "seed " + seed + ", pattern " + pattern;
+      String description = "seed " + seed + ", pattern " + pattern;
       Pattern compiled = Pattern.compile(pattern);
       switch (PatternReach.of(pattern, "a/", PatternForm.INNER)) {
         case PatternReach.Outside(String path) -> {
           outside++;
-          assertThat(compiled.matcher(path).find()).as("%s is found in %s", as, path).isTrue();
-          assertThat(path).as(as).doesNotStartWith("a/").isNotEmpty();
+          assertThat(compiled.matcher(path).find()).as("%s is found in %s", description, path).isTrue();
+          assertThat(path).as(description).doesNotStartWith("a/").isNotEmpty();
         }
         case PatternReach.Inside _ -> {
           inside++;
-          assertThat(texts).as(as).noneMatch(text -> !text.startsWith("a/") && compiled.matcher(text).find());
+          assertThat(texts).as(description).noneMatch(text -> !text.startsWith("a/") && compiled.matcher(text).find());
         }
-        case PatternReach.Unclear(String why) -> throw new AssertionError(as + " " + why);
+        case PatternReach.Unclear(String reason) -> throw new AssertionError(description + " " + reason);
       }
     }
     assertThat(inside).as("both must occur").isGreaterThan(200);

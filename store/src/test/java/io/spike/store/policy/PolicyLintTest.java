@@ -15,8 +15,8 @@ class PolicyLintTest {
 
   private static final String ALICE = "^spiffe://spike\\.ist/alice$";
 
-  private static ActivePolicy policy(String name, String caller, String path, Permission... may) {
-    return new ActivePolicy(name, 1, 1, 1, 1, new PolicyText(caller, path, List.of(may), PatternForm.FULL));
+  private static ActivePolicy policy(String name, String caller, String path, Permission... permissions) {
+    return new ActivePolicy(name, 1, 1, 1, 1, new PolicyText(caller, path, List.of(permissions), PatternForm.FULL));
   }
 
   private static List<Rule> rules(ActivePolicy policy, ActivePolicy... others) {
@@ -53,15 +53,15 @@ class PolicyLintTest {
   @CsvSource({"^spiffe://spike.ist/alice$,true", "^spiffe://spike\\.ist/alice$,false",
       "^spiffe://spike\\.ist/.*$,false",
       "^spiffe://spike[.]ist/.+$,false", "^spiffe://spike\\.ist/a.b$,true", "^spiffe://[].]x/.{3}$,false"})
-  void unescapedDotInIdIsReported(String id, boolean told) {
-    assertThat(rules(policy("p", id, "^db$", Permission.READ)).contains(Rule.UNESCAPED_DOT)).isEqualTo(told);
+  void unescapedDotInIdIsReported(String id, boolean reported) {
+    assertThat(rules(policy("p", id, "^db$", Permission.READ)).contains(Rule.UNESCAPED_DOT)).isEqualTo(reported);
   }
 
   @ParameterizedTest
   @CsvSource({"^tenants/acme/.*$,false", "^tenants/acme.*$,true", "^tenants/.*$,true", "^ten.*$,true", "^db/.*$,false",
       "^.*$,true", "db,true", "^tenants/acme$,true"})
-  void systemPolicyCrossingTenantsIsReported(String path, boolean told) {
-    assertThat(rules(policy("p", ALICE, path, Permission.READ)).contains(Rule.CROSSES_TENANTS)).isEqualTo(told);
+  void systemPolicyCrossingTenantsIsReported(String path, boolean reported) {
+    assertThat(rules(policy("p", ALICE, path, Permission.READ)).contains(Rule.CROSSES_TENANTS)).isEqualTo(reported);
   }
 
   @Test
@@ -94,7 +94,7 @@ class PolicyLintTest {
     List<String> paths = List.of("^db/.*$", "^db/a$", "^db/", "^db/a.*", ".*", "db", "^spike/system/.*$", "^(db|x)/.*$",
         "^db/a|x", "^db/\\.*$");
     List<String> callers = List.of("spiffe://spike.ist/alice", "spiffe://spike.ist/bob", "spiffe://spikeXist/alice");
-    List<String> places = List.of("db/a", "db/ab", "db/.", "x/y", "db", ReservedPaths.ACL, "tenants/t/db/a");
+    List<String> secretPaths = List.of("db/a", "db/ab", "db/.", "x/y", "db", ReservedPaths.ACL, "tenants/t/db/a");
     int shadowed = 0;
     for (int round = 0; round < 3000; round++) {
       ActivePolicy one = policy("a", ids.get(random.nextInt(ids.size())), paths.get(random.nextInt(paths.size())),
@@ -109,10 +109,10 @@ class PolicyLintTest {
         PolicySet ones = PolicySet.of("", List.of(one));
         PolicySet others = PolicySet.of("", List.of(other));
         for (String caller : callers) {
-          for (String place : places) {
-            for (Permission wanted : Permission.values()) {
-              assertThat(others.allowing(caller, place, wanted).isEmpty()
-                  || ones.allowing(caller, place, wanted).isPresent()).as("%s %s", one.text(), other.text()).isTrue();
+          for (String secretPath : secretPaths) {
+            for (Permission permission : Permission.values()) {
+              assertThat(others.allowing(caller, secretPath, permission).isEmpty()
+                  || ones.allowing(caller, secretPath, permission).isPresent()).as("%s %s", one.text(), other.text()).isTrue();
             }
           }
         }

@@ -49,19 +49,19 @@ class PolicyPatternTest {
     String[] pieces = {"a", "(", ")", "{900}", "{30}", "{1000}", "\\Q", "\\E", "[", "]", "(?:", "*", "|", "\\pL",
         "x{9,}"};
     Random random = new Random(11);
-    int sound = 0;
+    int accepted = 0;
     for (int i = 0; i < 200_000; i++) {
       StringBuilder text = new StringBuilder();
       for (int n = 1 + random.nextInt(14); n > 0; n--) {
         text.append(pieces[random.nextInt(pieces.length)]);
       }
       if (PolicyPattern.fault("p", text.toString(), MAX) == null) {
-        sound++;
+        accepted++;
         assertThat(com.google.re2j.Pattern.compile(text.toString()).programSize()).as("%s", text)
             .isLessThanOrEqualTo(PolicyPattern.MAX_SIZE);
       }
     }
-    assertThat(sound).isGreaterThan(1000);
+    assertThat(accepted).isGreaterThan(1000);
   }
 
   @Test

@@ -14,23 +14,23 @@ class PolicySetTest {
 
   private static final String ALICE = "spiffe://spike.ist/alice";
 
-  private static ActivePolicy policy(String name, String caller, String path, PatternForm form, Permission... may) {
-    return new ActivePolicy(name, 1, 1, 1, 1, new PolicyText(caller, path, List.of(may), form));
+  private static ActivePolicy policy(String name, String caller, String path, PatternForm form, Permission... permissions) {
+    return new ActivePolicy(name, 1, 1, 1, 1, new PolicyText(caller, path, List.of(permissions), form));
   }
 
-  private static PolicySet one(String caller, String path, Permission... may) {
-    return PolicySet.of("", List.of(policy("p", caller, path, PatternForm.FULL, may)));
+  private static PolicySet one(String caller, String path, Permission... permissions) {
+    return PolicySet.of("", List.of(policy("p", caller, path, PatternForm.FULL, permissions)));
   }
 
   @ParameterizedTest
   @EnumSource(Permission.class)
-  void policyGrantsListedPermissionsAndSuperGrantsAll(Permission wanted) {
+  void policyGrantsListedPermissionsAndSuperGrantsAll(Permission requested) {
     for (Permission named : Permission.values()) {
-      assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).allowing(ALICE, "a", wanted).isPresent())
+      assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).allowing(ALICE, "a", requested).isPresent())
           .isEqualTo(
-              named == wanted || named == Permission.SUPER || (named == Permission.WRITE && wanted == Permission.PUT));
+              named == requested || named == Permission.SUPER || (named == Permission.WRITE && requested == Permission.PUT));
     }
-    assertThat(PolicySet.of("", List.of()).allowing(ALICE, "a", wanted)).isEmpty();
+    assertThat(PolicySet.of("", List.of()).allowing(ALICE, "a", requested)).isEmpty();
   }
 
   @Test
@@ -46,22 +46,22 @@ class PolicySetTest {
       "^app/(db|web)/.*$ app/other false", "^app/[^/]*/public$ app/db true", "^app/[^/]*/public$ app/db/creds false",
       "/public$ app/db/creds true", "creds app/db/creds/old true", "^(a|b)/x$ a true", "^(a|b)/x$ c false",
       "^app/\\bdb app/other true", "^[a-z]+/ü$ ü false", "^[a-zü]+/x$ ü/ true"})
-  void allowsWithinMatchesAnyPathUnderPrefix(String path, String place, boolean reached) {
+  void allowsWithinMatchesAnyPathUnderPrefix(String path, String prefix, boolean reached) {
     PolicySet policies = one("alice$", path, Permission.READ);
-    assertThat(policies.allowsWithin(ALICE, place, Permission.READ)).isEqualTo(reached);
+    assertThat(policies.allowsWithin(ALICE, prefix, Permission.READ)).isEqualTo(reached);
     assertThat(policies.allowsWithin(ALICE, "", Permission.READ)).isTrue();
-    assertThat(policies.allowsWithin(ALICE, place, Permission.WRITE)).isFalse();
-    assertThat(policies.allowsWithin("spiffe://spike.ist/bob", place, Permission.READ)).isFalse();
+    assertThat(policies.allowsWithin(ALICE, prefix, Permission.WRITE)).isFalse();
+    assertThat(policies.allowsWithin("spiffe://spike.ist/bob", prefix, Permission.READ)).isFalse();
   }
 
   @ParameterizedTest
   @CsvSource({"'',true", "tenants,true", "tenants/acme,true", "tenants/acme/,true", "tenants/acme/db,true",
       "tenants/acme/web,false", "tenants/acme-old,false", "db,false"})
-  void allowsWithinIsConfinedToPolicyTenant(String place, boolean reached) {
+  void allowsWithinIsConfinedToPolicyTenant(String prefix, boolean reached) {
     for (PatternForm form : PatternForm.values()) {
       PolicySet policies = PolicySet.of("acme", List.of(policy("p", ALICE,
           form == PatternForm.FULL ? "^tenants/acme/db/x$" : "^db/x$", form, Permission.READ)));
-      assertThat(policies.allowsWithin(ALICE, place, Permission.READ)).as(form.name()).isEqualTo(reached);
+      assertThat(policies.allowsWithin(ALICE, prefix, Permission.READ)).as(form.name()).isEqualTo(reached);
     }
   }
 
@@ -132,12 +132,12 @@ class PolicySetTest {
       for (int n = 0; n < 200; n++) {
         String caller = "spiffe://spike.ist/app-" + random.nextInt(7);
         String inner = "db-" + random.nextInt(7) + (random.nextBoolean() ? "/x" : "");
-        Permission wanted = Permission.values()[random.nextInt(Permission.values().length)];
+        Permission requested = Permission.values()[random.nextInt(Permission.values().length)];
         List<ActivePolicy> expected = policies.stream()
-            .filter(p -> p.permits(wanted) && p.isAbout(caller, root + inner, inner)).toList();
-        assertThat(set.allowing(caller, root + inner, wanted).isPresent()).isEqualTo(!expected.isEmpty());
-        set.allowing(caller, root + inner, wanted).ifPresent(found -> assertThat(expected).contains(found));
-        assertThat(set.allowing(caller, root + inner, wanted)).isEqualTo(set.allowing(caller, root + inner, wanted));
+            .filter(p -> p.permits(requested) && p.isAbout(caller, root + inner, inner)).toList();
+        assertThat(set.allowing(caller, root + inner, requested).isPresent()).isEqualTo(!expected.isEmpty());
+        set.allowing(caller, root + inner, requested).ifPresent(found -> assertThat(expected).contains(found));
+        assertThat(set.allowing(caller, root + inner, requested)).isEqualTo(set.allowing(caller, root + inner, requested));
         allowed += expected.isEmpty() ? 0 : 1;
       }
     }

@@ -29,13 +29,13 @@ class ProjectionsTest {
   private StoreFixture f;
 
   /** Records the sequences that it receives, after running the {@code before} hook. */
-  private static class Told implements Projection {
+  private static class RecordingProjection implements Projection {
 
     private final String name;
     private final List<Long> sequences = new ArrayList<>();
     int rebuilt;
 
-    Told(String name) {
+    RecordingProjection(String name) {
       this.name = name;
     }
 
@@ -97,7 +97,7 @@ class ProjectionsTest {
     return f.store.state().sequence();
   }
 
-  private void assertWhole(Told projection) throws InterruptedException {
+  private void assertComplete(RecordingProjection projection) throws InterruptedException {
     projection.await(newest(), 0);
     assertThat(projection.sequences()).containsExactlyElementsOf(LongStream.rangeClosed(1, newest()).boxed().toList());
   }
@@ -106,14 +106,14 @@ class ProjectionsTest {
   void slowProjectionBlocksNothingAndReportsLag() throws InterruptedException {
     CountDownLatch busy = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
-    Told slow = new Told("slow") {
+    RecordingProjection slow = new RecordingProjection("slow") {
       @Override
       void before(StoredEntry next) {
         busy.countDown();
         uninterruptibly(go);
       }
     };
-    Told quick = new Told("quick");
+    RecordingProjection quick = new RecordingProjection("quick");
     f.store.projections().add(slow);
     f.store.projections().add(quick);
     busy.await();
@@ -121,16 +121,16 @@ class ProjectionsTest {
       f.put(0, "p" + i, "{}");
     }
     assertThat(f.store.secrets().paths("p", f.store.state())).hasSize(50);
-    assertWhole(quick);
+    assertComplete(quick);
     assertThat(progress("slow")).isEqualTo(new ProjectionProgress("slow", State.BUILDING, 0, newest(), ""));
     go.countDown();
-    assertWhole(slow);
+    assertComplete(slow);
   }
 
   @Test
   void failedProjectionReportsFaultAndResumes() throws InterruptedException {
     List<ProjectionProgress> seen = new ArrayList<>();
-    Told failing = new Told("failing") {
+    RecordingProjection failing = new RecordingProjection("failing") {
       private int attempts;
 
       @Override
@@ -146,13 +146,13 @@ class ProjectionsTest {
         }
       }
     };
-    Told other = new Told("other");
+    RecordingProjection other = new RecordingProjection("other");
     f.put(0, "a", "{}");
     f.store.projections().add(other);
     f.store.projections().add(failing);
     f.put(0, "b", "{}");
-    assertWhole(other);
-    assertWhole(failing);
+    assertComplete(other);
+    assertComplete(failing);
     assertThat(seen).extracting(ProjectionProgress::state).containsExactly(State.BUILDING, State.FAILED, State.FAILED);
     assertThat(seen).extracting(ProjectionProgress::fault).containsExactly("",
         "java.lang.IllegalStateException: an index is full", "java.lang.StackOverflowError");
@@ -160,7 +160,7 @@ class ProjectionsTest {
 
   @Test
   void rebuildDuringWritesCatchesUp() throws InterruptedException {
-    Told projection = new Told("index");
+    RecordingProjection projection = new RecordingProjection("index");
     f.store.projections().add(projection);
     for (int i = 1; i <= 200; i++) {
       f.put(0, "p" + i % 7, "{}");
@@ -169,46 +169,46 @@ class ProjectionsTest {
         projection.await(1, i / 50);
       }
     }
-    assertWhole(projection);
+    assertComplete(projection);
     assertThat(projection.rebuilt).isEqualTo(4);
   }
 
   @Test
   void projectionNeedingKeysWaitsForUnseal() throws InterruptedException {
-    CountDownLatch asked = new CountDownLatch(1);
+    CountDownLatch started = new CountDownLatch(1);
     List<String> paths = new ArrayList<>();
     List<State> seen = new ArrayList<>();
     f.put(0, "a", "{}");
     f.store.unsealing().seal();
-    Told reader = new Told("reader") {
+    RecordingProjection reader = new RecordingProjection("reader") {
       @Override
       void before(StoredEntry next) {
-        if (asked.getCount() == 0) {
+        if (started.getCount() == 0) {
           seen.add(progress("reader").state());
         }
-        asked.countDown();
+        started.countDown();
         f.store.history().descriptor(next.header().sequence()).ifPresent(opened -> paths.add(opened.path()));
       }
     };
     f.store.projections().add(reader);
-    asked.await();
+    started.await();
     f.unseal(f.store);
-    assertWhole(reader);
+    assertComplete(reader);
     assertThat(paths).contains("a");
     assertThat(seen.getFirst()).isEqualTo(State.SEALED);
   }
 
   @Test
   void projectionRebuildsOnlyForDifferentLog() throws InterruptedException, IOException {
-    Told projection = new Told("index");
+    RecordingProjection projection = new RecordingProjection("index");
     f.put(0, "a", "{}");
     f.store.projections().add(projection);
-    assertWhole(projection);
+    assertComplete(projection);
     f.store.replica().copyTo(directory.resolve("same"));
     f.store.replica().replaceWith(directory.resolve("same"));
     f.unseal(f.store);
     f.put(0, "b", "{}");
-    assertWhole(projection);
+    assertComplete(projection);
     assertThat(projection.rebuilt).isZero();
 
     try (StoreFixture other = StoreFixture.initialized(directory.resolve("b"))) {
@@ -220,13 +220,13 @@ class ProjectionsTest {
     f.store.unsealing().seal();
     f.store.replica().replaceWith(directory.resolve("other"));
     projection.await(newest(), 1);
-    assertWhole(projection);
+    assertComplete(projection);
   }
 
   @Test
   void duplicateNameIsRejected() {
-    f.store.projections().add(new Told("index"));
-    assertThatThrownBy(() -> f.store.projections().add(new Told("index")))
+    f.store.projections().add(new RecordingProjection("index"));
+    assertThatThrownBy(() -> f.store.projections().add(new RecordingProjection("index")))
         .isInstanceOf(IllegalArgumentException.class).hasMessage("projection index is already registered");
   }
 

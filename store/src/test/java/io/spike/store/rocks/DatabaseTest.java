@@ -43,14 +43,14 @@ class DatabaseTest {
       database.write(List.of(Change.put(Family.HEADS, new byte[]{1}, new byte[100])));
     }
     Path table = table();
-    byte[] sound = Files.readAllBytes(table);
-    byte[] turned = sound.clone();
-    turned[20] ^= 1;
-    Files.write(table, turned);
-    List<DamagedException> told = new ArrayList<>();
-    try (Database database = Database.open(directory, told::add)) {
+    byte[] intact = Files.readAllBytes(table);
+    byte[] flipped = intact.clone();
+    flipped[20] ^= 1;
+    Files.write(table, flipped);
+    List<DamagedException> reported = new ArrayList<>();
+    try (Database database = Database.open(directory, reported::add)) {
       assertThatThrownBy(() -> database.get(Family.HEADS, new byte[]{1})).hasCauseInstanceOf(DamagedException.class);
-      assertThat(told).singleElement().asString().contains("store " + directory + " cannot be read: ");
+      assertThat(reported).singleElement().asString().contains("store " + directory + " cannot be read: ");
     }
     Files.delete(table);
     assertThatThrownBy(() -> Database.open(directory)).isInstanceOf(DamagedException.class);
@@ -71,16 +71,16 @@ class DatabaseTest {
     Database.verify(copy, scratch);
     assertThat(names(copy)).isEqualTo(before);
     for (Path file : before) {
-      byte[] sound = Files.readAllBytes(file);
-      if (file.getFileName().toString().startsWith("OPTIONS") || sound.length == 0) {
+      byte[] intact = Files.readAllBytes(file);
+      if (file.getFileName().toString().startsWith("OPTIONS") || intact.length == 0) {
         continue;
       }
-      byte[] turned = sound.clone();
-      turned[sound.length / 2] ^= 1;
+      byte[] flipped = intact.clone();
+      flipped[intact.length / 2] ^= 1;
       Files.delete(file);
-      Files.write(file, turned);
+      Files.write(file, flipped);
       assertThatThrownBy(() -> Database.verify(copy, scratch)).as(file.toString()).isInstanceOf(IOException.class);
-      Files.write(file, sound);
+      Files.write(file, intact);
     }
     Database.verify(copy, scratch);
   }

@@ -59,9 +59,9 @@ class SortedRowsTest {
   @Test
   void unreadableRowIsNotTreatedAsAbsent() throws Exception {
     Path table = table();
-    byte[] turned = Files.readAllBytes(table);
-    turned[20] ^= 1;
-    Files.write(table, turned);
+    byte[] flipped = Files.readAllBytes(table);
+    flipped[20] ^= 1;
+    Files.write(table, flipped);
     try (SortedRows rows = SortedRows.open(directory)) {
       assertThatThrownBy(() -> rows.getAll(List.of(KEY))).hasCauseInstanceOf(DamagedException.class)
           .hasMessageContaining("index " + directory + " cannot be read: ");
@@ -80,12 +80,12 @@ class SortedRowsTest {
   void closeWaitsForReadersAndRejectsNewOnes() throws Exception {
     SortedRows rows = SortedRows.open(directory);
     Semaphore reading = new Semaphore(0);
-    Semaphore goOn = new Semaphore(0);
+    Semaphore resume = new Semaphore(0);
     FutureTask<Integer> read = new FutureTask<>(() -> {
       List<byte[]> found = new ArrayList<>();
       rows.scan(new byte[0], new byte[0], (key, _) -> {
         reading.release();
-        goOn.acquireUninterruptibly();
+        resume.acquireUninterruptibly();
         return found.add(key);
       });
       return found.size();
@@ -97,7 +97,7 @@ class SortedRowsTest {
       Thread.onSpinWait();
     }
     assertThat(closing.isAlive()).isTrue();
-    goOn.release();
+    resume.release();
     assertThat(read.get()).isEqualTo(1);
     closing.join();
     assertThatThrownBy(() -> rows.get(KEY)).hasMessageContaining("index " + directory + " is closed");

@@ -48,9 +48,9 @@ class ScrubTest {
   @ParameterizedTest
   @EnumSource(value = Family.class, names = "META", mode = EnumSource.Mode.EXCLUDE)
   void changedByteInAnyFamilyIsDetected(Family family) throws Exception {
-    List<String> sound;
+    List<String> intact;
     try (StoreFixture f = history("live")) {
-      sound = pass(f.store, 1 << 24);
+      intact = pass(f.store, 1 << 24);
     }
     try (Database database = Database.open(directory.resolve("live"))) {
       List<Change> changes = new ArrayList<>();
@@ -63,7 +63,7 @@ class ScrubTest {
       database.write(changes);
     }
     try (EventStore store = EventStore.open(directory.resolve("live"))) {
-      assertThat(pass(store, 1 << 24)).isNotEqualTo(sound);
+      assertThat(pass(store, 1 << 24)).isNotEqualTo(intact);
     }
   }
 

@@ -15,11 +15,11 @@ class SecretTest {
   @Test
   void withValuesScansVersionsOnce() {
     int many = 1000;
-    AtomicInteger looks = new AtomicInteger();
+    AtomicInteger lookups = new AtomicInteger();
     List<Version> versions = new AbstractList<>() {
       @Override
       public Version get(int index) {
-        looks.incrementAndGet();
+        lookups.incrementAndGet();
         return new Version(index + 1, index + 1, 1, 0, index == 0 ? 1 : 0);
       }
 
@@ -30,6 +30,6 @@ class SecretTest {
     };
     Secret secret = new Secret(1, many, 1, many, many, 1, 1, 1, many, versions);
     assertThat(secret.withValues(LongStream.rangeClosed(1, many + 1).boxed().toList())).hasSize(many - 1);
-    assertThat(looks).hasValue(many);
+    assertThat(lookups).hasValue(many);
   }
 }

@@ -42,23 +42,23 @@ class TenantTableTest {
 
   @Test
   void updateAllocationIsIndependentOfSize() {
-    assertThat(bytesOfAChange(10_000)).isEqualTo(bytesOfAChange(10)).isLessThan(4096);
+    assertThat(bytesAllocatedPerUpdate(10_000)).isEqualTo(bytesAllocatedPerUpdate(10)).isLessThan(4096);
   }
 
-  private static long bytesOfAChange(int tenants) {
+  private static long bytesAllocatedPerUpdate(int tenants) {
     TenantTable table = TenantTable.of(Map.of());
     for (int number = 0; number < tenants; number++) {
       table = table.with(tenant(number, number));
     }
     Tenant changed = tenant(7, tenants);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long least = Long.MAX_VALUE;
+    long min = Long.MAX_VALUE;
     for (int i = 0; i < 100; i++) {
       long before = threads.getCurrentThreadAllocatedBytes();
       table = table.with(changed);
-      least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+      min = Math.min(min, threads.getCurrentThreadAllocatedBytes() - before);
     }
     assertThat(table).hasSize(tenants);
-    return least;
+    return min;
   }
 }

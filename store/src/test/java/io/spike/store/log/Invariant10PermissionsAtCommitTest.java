@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * initialization.
  */
 @DisplayName("Invariant 10: a write is authorized by the permissions in effect at its log position")
-class Invariant10RightsInForceTest {
+class Invariant10PermissionsAtCommitTest {
 
   private static final long FIVE_MINUTES = 5L * 60 * 1_000_000_000;
 
@@ -184,26 +184,26 @@ class Invariant10RightsInForceTest {
         }
         expected.forEach((number, sequence) -> assertThat(f.store.state().authorization(number)).isEqualTo(sequence));
       }
-      everyEntryNamesTheRightsItLandedUnder(f);
+      assertEntriesRecordCurrentAuthorization(f);
     }
   }
 
-  private static void everyEntryNamesTheRightsItLandedUnder(StoreFixture f) {
-    Map<Integer, Long> inForce = new HashMap<>();
+  private static void assertEntriesRecordCurrentAuthorization(StoreFixture f) {
+    Map<Integer, Long> current = new HashMap<>();
     for (long sequence = 1; sequence <= f.store.state().sequence(); sequence++) {
       Header header = f.store.log().entry(sequence).orElseThrow().header();
       if (!header.kind().control()) {
-        assertThat(header.tenantAuthorization()).isEqualTo(inForce.getOrDefault(header.tenant(), 0L));
-        assertThat(header.systemAuthorization()).isEqualTo(inForce.getOrDefault(0, 0L));
+        assertThat(header.tenantAuthorization()).isEqualTo(current.getOrDefault(header.tenant(), 0L));
+        assertThat(header.systemAuthorization()).isEqualTo(current.getOrDefault(0, 0L));
       } else {
         assertThat(header.tenantAuthorization()).isZero();
       }
       if (header.kind() == EntryKind.INITIALIZED) {
-        inForce.put(0, sequence);
+        current.put(0, sequence);
       } else if (header.kind() == EntryKind.TENANT_CREATED) {
-        inForce.put(inForce.size(), sequence);
+        current.put(current.size(), sequence);
       } else if (header.kind().subject() == Subject.POLICY) {
-        inForce.put(header.tenant(), sequence);
+        current.put(header.tenant(), sequence);
       }
     }
   }

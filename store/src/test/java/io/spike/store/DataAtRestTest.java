@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node's files reveal to someone who has them but no key (docs/threat-model.md). */
-class DiskHolderTest {
+class DataAtRestTest {
 
   @TempDir
   private Path directory = Path.of("");
@@ -58,11 +58,11 @@ class DiskHolderTest {
       byte[] a = f.store.log().payload(one.sequence(), Part.VALUE).orElseThrow();
       byte[] b = f.store.log().payload(two.sequence(), Part.VALUE).orElseThrow();
       assertThat(a).hasSameSizeAs(b);
-      int alike = 0;
+      int equalBytes = 0;
       for (int i = 5; i < a.length; i++) {
-        alike += a[i] == b[i] ? 1 : 0;
+        equalBytes += a[i] == b[i] ? 1 : 0;
       }
-      assertThat(alike).as("bytes shared by two encryptions of one value").isLessThan(a.length / 8);
+      assertThat(equalBytes).as("bytes shared by two encryptions of one value").isLessThan(a.length / 8);
     }
   }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tenant usage is exact regardless of when counting began, and limits and suspension are enforced at apply time. */
-class TenantUseTest {
+class TenantUsageTest {
 
   private static final int PATHS = 5;
 
@@ -44,7 +44,7 @@ class TenantUseTest {
   private int other;
 
   @BeforeEach
-  void tenants() {
+  void createTenants() {
     store = StoreFixture.initialized(directory.resolve("store"));
     acme = store.createTenant("acme");
     other = store.createTenant("other");
@@ -55,7 +55,7 @@ class TenantUseTest {
     store.close();
   }
 
-  private void raise() {
+  private void raiseFeatureLevel() {
     while (store.store.state().initialized().featureLevel() < FeatureLevel.NEWEST) {
       store.accept(store.store.control().featureLevel(ALICE));
     }
@@ -73,21 +73,21 @@ class TenantUseTest {
   }
 
   /** Recomputes the usage from the secrets' heads, without the stored counters. */
-  private Use counted(int tenant) {
+  private Use recount(int tenant) {
     Use all = new Use(0, 0, 0, store.store.policies().of(tenant).all().size());
     for (int path = 0; path < PATHS; path++) {
       Secret secret = store.store.secrets().find(tenant, "p" + path).orElse(null);
       if (secret != null) {
-        List<Secret.Version> there = secret.versions().stream().filter(Secret.Version::hasValue).toList();
-        long bytes = there.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()
+        List<Secret.Version> retained = secret.versions().stream().filter(Secret.Version::hasValue).toList();
+        long bytes = retained.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()
             .part(Part.VALUE).orElseThrow().size()).sum();
-        all = all.plus(new Use(there.isEmpty() ? 0 : 1, there.size(), bytes, 0));
+        all = all.plus(new Use(retained.isEmpty() ? 0 : 1, retained.size(), bytes, 0));
       }
     }
     return all;
   }
 
-  private void anything(Random random) {
+  private void applyRandomMutation(Random random) {
     int tenant = List.of(0, acme, other).get(random.nextInt(3));
     String path = "p" + random.nextInt(PATHS);
     Mutation mutation = switch (random.nextInt(7)) {
@@ -111,15 +111,15 @@ class TenantUseTest {
   void usageIsExactWhenCountingStartsMidLog() throws Exception {
     Random random = new Random(42);
     for (int i = 0; i < 150; i++) {
-      anything(random);
+      applyRandomMutation(random);
     }
     assertThat(use(acme)).as("nothing is counted below the required feature level").isEqualTo(Use.NONE);
-    raise();
+    raiseFeatureLevel();
     for (int i = 0; i < 150; i++) {
       for (int tenant : List.of(0, acme, other)) {
-        assertThat(use(tenant)).isEqualTo(counted(tenant));
+        assertThat(use(tenant)).isEqualTo(recount(tenant));
       }
-      anything(random);
+      applyRandomMutation(random);
     }
     assertThat(use(acme).secrets()).isPositive();
     // A replay reads no payloads: the counts follow from the entries alone.
@@ -130,7 +130,7 @@ class TenantUseTest {
 
   @Test
   void quotaRejectionReportsLimitAndUsage() {
-    raise();
+    raiseFeatureLevel();
     store.put(acme, "a", "{}");
     store.put(other, "a", "{}");
     set(TenantSetting.MAX_SECRETS, 2);
@@ -162,11 +162,11 @@ class TenantUseTest {
 
   @Test
   void suspensionRejectsInFlightWrite() {
-    raise();
+    raiseFeatureLevel();
     store.put(acme, "a", "{}");
-    byte[] underWay = store.encrypt(acme, write("a", "{}"));
+    byte[] inFlight = store.encrypt(acme, write("a", "{}"));
     set(TenantSetting.SUSPENDED, 1);
-    store.refuse(underWay, new Refusal.StaleAuthorization());
+    store.refuse(inFlight, new Refusal.StaleAuthorization());
     store.refuse(store.encrypt(acme, write("a", "{}")), new Refusal.TenantSuspended());
     assertThat(Objects.requireNonNull(store.store.state().tenants().get(acme)).state())
         .isEqualTo(Tenant.State.SUSPENDED);

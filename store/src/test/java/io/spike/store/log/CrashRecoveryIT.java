@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @DisplayName("Invariant 4: an acknowledged write is never lost and never applied twice, wherever the store is killed")
 @Tag("faults")
-class KilledAnywhereIT {
+class CrashRecoveryIT {
 
   /** Crash images per step. Opening one takes about 100 ms. */
   private static final int IMAGES = Integer.getInteger("spike.kill.images", 3);
@@ -46,14 +46,14 @@ class KilledAnywhereIT {
   Path directory;
 
   /** A crash image, and the last Raft index that the store had received. */
-  private record Killed(DiskStep step, Path image, long given) {}
+  private record Crash(DiskStep step, Path image, long lastIndex) {}
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2})
   void everyCrashImageRecoversToLiveState(long seed) throws IOException {
     Map<Long, byte[]> roots = new HashMap<>(Map.of(-1L, LogState.EMPTY.root()));
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
-        Victim victim = new Victim(directory.resolve("node"), directory.resolve("images"), new Random(seed))) {
+        CrashingReplica crashing = new CrashingReplica(directory.resolve("node"), directory.resolve("images"), new Random(seed))) {
       live.createTenant("pepsi");
       Random random = new Random(seed);
       for (int i = 0; i < ENTRIES; i++) {
@@ -68,10 +68,10 @@ class KilledAnywhereIT {
           roots.put(applied.at().index(), reference.state().root());
         }
       }
-      victim.live(live);
-      assertThat(victim.killed).extracting(Killed::step).containsAll(EnumSet.allOf(DiskStep.class));
-      for (Killed killed : victim.killed) {
-        revive(killed, live, roots);
+      crashing.run(live);
+      assertThat(crashing.killed).extracting(Crash::step).containsAll(EnumSet.allOf(DiskStep.class));
+      for (Crash killed : crashing.killed) {
+        assertRecovers(killed, live, roots);
       }
     }
   }
@@ -91,34 +91,34 @@ class KilledAnywhereIT {
   }
 
   /** Starts as a node does: a snapshot that is ahead of the store replaces it, then the Raft log is applied. */
-  private static void revive(Killed killed, StoreFixture live, Map<Long, byte[]> roots) throws IOException {
-    String what = "killed " + killed.step + " in " + killed.image;
-    List<Path> snapshots = Victim.snapshots(killed.image);
-    long purged = snapshots.isEmpty() ? -1 : Victim.index(snapshots.getLast());
+  private static void assertRecovers(Crash killed, StoreFixture live, Map<Long, byte[]> roots) throws IOException {
+    String description = "killed " + killed.step + " in " + killed.image;
+    List<Path> snapshots = CrashingReplica.snapshots(killed.image);
+    long purged = snapshots.isEmpty() ? -1 : CrashingReplica.index(snapshots.getLast());
     try (EventStore store = EventStore.open(killed.image.resolve("store"))) {
       if (store.state().raft().index() < purged) {
-        assertThat(killed.step).as(what).isIn(Victim.BEFORE_A_SNAPSHOT_IS_TAKEN_OVER);
+        assertThat(killed.step).as(description).isIn(CrashingReplica.STEPS_BEFORE_SNAPSHOT_INSTALL);
         store.replica().replaceWith(snapshots.getLast());
       }
       long applied = store.state().raft().index();
-      assertThat(applied).as(what).isBetween(purged, killed.given);
-      assertThat(store.state().root()).as(what).isEqualTo(roots.get(applied));
+      assertThat(applied).as(description).isBetween(purged, killed.lastIndex);
+      assertThat(store.state().root()).as(description).isEqualTo(roots.get(applied));
       for (StoreFixture.Applied next : live.raftLog.subList((int) applied + 1, live.raftLog.size())) {
         store.replica().apply(next.at(), next.batch());
       }
-      assertThat(store.state().root()).as(what).isEqualTo(live.store.state().root());
-      assertThat(store.state().position()).as(what).isEqualTo(live.store.state().position());
-      assertThat(store.log().tree().root(store.state().sequence())).as(what)
+      assertThat(store.state().root()).as(description).isEqualTo(live.store.state().root());
+      assertThat(store.state().position()).as(description).isEqualTo(live.store.state().position());
+      assertThat(store.log().tree().root(store.state().sequence())).as(description)
           .isEqualTo(live.store.log().tree().root(store.state().sequence()));
       live.unseal(store);
       for (int tenant : store.state().tenants().keySet()) {
         for (int i = 0; i < 8; i++) {
-          assertThat(value(store, tenant, "p" + i)).as(what).isEqualTo(live.value(tenant, "p" + i, 0));
+          assertThat(value(store, tenant, "p" + i)).as(description).isEqualTo(live.value(tenant, "p" + i, 0));
         }
       }
     }
     try (Stream<Path> left = Files.list(killed.image)) {
-      assertThat(left.map(path -> path.getFileName().toString())).as(what).isSubsetOf("store", "snapshots", "tmp");
+      assertThat(left.map(path -> path.getFileName().toString())).as(description).isSubsetOf("store", "snapshots", "tmp");
     }
   }
 
@@ -140,21 +140,21 @@ class KilledAnywhereIT {
   }
 
   /** A sealed replica with snapshots that saves crash images while it keeps running. */
-  private static final class Victim implements AutoCloseable {
+  private static final class CrashingReplica implements AutoCloseable {
 
     /** At these steps the store may still be behind the latest snapshot. */
-    static final List<DiskStep> BEFORE_A_SNAPSHOT_IS_TAKEN_OVER = List.of(DiskStep.SUCCESSOR_READY,
+    static final List<DiskStep> STEPS_BEFORE_SNAPSHOT_INSTALL = List.of(DiskStep.SUCCESSOR_READY,
         DiskStep.BEFORE_FLUSH, DiskStep.AFTER_FLUSH);
 
     private final Path home;
     private final Path images;
     private final Random random;
     private final Map<DiskStep, Integer> seen = new EnumMap<>(DiskStep.class);
-    private final List<Killed> killed = new ArrayList<>();
+    private final List<Crash> killed = new ArrayList<>();
     private EventStore store;
-    private long given = -1;
+    private long lastIndex = -1;
 
-    Victim(Path home, Path images, Random random) throws IOException {
+    CrashingReplica(Path home, Path images, Random random) throws IOException {
       this.home = Files.createDirectories(home);
       this.images = Files.createDirectories(images);
       this.random = random;
@@ -172,12 +172,12 @@ class KilledAnywhereIT {
       if (before == 0 || taken < IMAGES && random.nextInt(step == DiskStep.AFTER_BATCH ? 20 : 3) == 0) {
         Path image = images.resolve(killed.size() + "-" + step);
         CrashImage.take(home, image);
-        killed.add(new Killed(step, image, given));
+        killed.add(new Crash(step, image, lastIndex));
       }
     }
 
     /** Applies the Raft log, interleaved with snapshots, compactions, restarts and installs. */
-    void live(StoreFixture source) throws IOException {
+    void run(StoreFixture source) throws IOException {
       int next = 0;
       while (next < source.raftLog.size()) {
         switch (random.nextInt(12)) {
@@ -190,7 +190,7 @@ class KilledAnywhereIT {
           case 3 -> next = install(source, next);
           default -> {
             StoreFixture.Applied applied = source.raftLog.get(next++);
-            given = applied.at().index();
+            lastIndex = applied.at().index();
             store.replica().apply(applied.at(), applied.batch());
           }
         }
@@ -198,7 +198,7 @@ class KilledAnywhereIT {
     }
 
     private void snapshot() throws IOException {
-      if (given < 0) {
+      if (lastIndex < 0) {
         return;
       }
       Path fresh = home.resolve("tmp");
@@ -207,9 +207,9 @@ class KilledAnywhereIT {
     }
 
     private void adopt(Path fresh, RaftPosition at) throws IOException {
-      Path place = Files.createDirectories(home.resolve("snapshots")).resolve(Long.toString(at.index()));
-      if (!Files.exists(place)) {
-        Files.move(fresh, place);
+      Path target = Files.createDirectories(home.resolve("snapshots")).resolve(Long.toString(at.index()));
+      if (!Files.exists(target)) {
+        Files.move(fresh, target);
       }
     }
 
@@ -226,7 +226,7 @@ class KilledAnywhereIT {
         adopt(fresh, peer.replica().copyTo(fresh));
       }
       FileTrees.delete(other);
-      given = to - 1;
+      lastIndex = to - 1;
       store.replica().replaceWith(snapshots(home).getLast());
       return to;
     }
@@ -241,7 +241,7 @@ class KilledAnywhereIT {
         return List.of();
       }
       try (Stream<Path> all = Files.list(home.resolve("snapshots"))) {
-        return all.sorted(Comparator.comparingLong(Victim::index)).toList();
+        return all.sorted(Comparator.comparingLong(CrashingReplica::index)).toList();
       }
     }
 
