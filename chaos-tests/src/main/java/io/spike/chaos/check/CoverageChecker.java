@@ -26,17 +26,17 @@ public record CoverageChecker(int faults, int leaderChanges) implements Checker 
     List<String> missing = new ArrayList<>();
     require(history.of(Event.FaultWindow.class).count(), faults, "faults", missing);
     require(history.leaderChanges(), leaderChanges, "leader changes", missing);
-    require(succeeded(history, operation -> operation.is(Workload.REGISTER)),
-        (long) REGISTER_OPERATIONS_PER_FAULT * faults, "successful operations on registers", missing);
-    missing.addAll(missingKinds(history));
+    missing.addAll(missingRequests(history, faults));
     require(history.of(Event.WatchClosed.class).count(), 1, "watches", missing);
     require(history.of(Event.Replica.class).count(), 3, "compared replicas", missing);
     return missing;
   }
 
-  /** The kinds of request that have not succeeded yet. */
-  public static List<String> missingKinds(History history) {
+  /** The kinds of request that have not succeeded often enough yet. */
+  public static List<String> missingRequests(History history, int faults) {
     List<String> missing = new ArrayList<>();
+    require(succeeded(history, operation -> operation.is(Workload.REGISTER)),
+        (long) REGISTER_OPERATIONS_PER_FAULT * faults, "successful operations on registers", missing);
     for (Api api : Api.values()) {
       for (Action action : List.of(Action.READ, Action.PUT, Action.CAS, Action.PATCH)) {
         require(succeeded(history, operation -> operation.is(Workload.REGISTER) && operation.is(action)

@@ -119,7 +119,8 @@ final class LostDisks {
     Parallel.forEach(cluster.nodes(), node -> {
       node.kill();
       if (lost.contains(node)) {
-        step.journalLost(node, DiskFaults.NOT_IN_LOG);
+        // The fault comes right after the start, when a cluster can lack a leader for longer than records usually wait.
+        step.journalLost(node, Duration.ofNanos(step.now()));
         Shell.run("rm", "-r", node.disk().data());
       }
     });

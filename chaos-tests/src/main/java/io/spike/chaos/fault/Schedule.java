@@ -9,6 +9,10 @@ import java.util.Random;
 /** The faults of a run. It depends only on the scenario and the seed. */
 public record Schedule(List<Entry> entries) {
 
+  public int faultCount() {
+    return entries.stream().mapToInt(entry -> entry.faults().size()).sum();
+  }
+
   /**
    * One step, after which the cluster must recover.
    *

@@ -113,7 +113,8 @@ final class Run {
         load.startDestroying(random);
       }
       // A short schedule at a low rate can end before the slower workloads have completed a cycle.
-      Await.within(ProgressChecker.LIMIT, () -> CoverageChecker.missingKinds(recorder.history()).isEmpty());
+      Await.within(ProgressChecker.LIMIT, 
+          () -> CoverageChecker.missingRequests(recorder.history(), schedule.faultCount()).isEmpty());
       load.stop();
       nemesis.awaitRecovery();
       load.recordFinalState();
@@ -145,8 +146,7 @@ final class Run {
       checkers.put("audit", new AuditChecker());
       checkers.put("watch", new WatchChecker());
       checkers.put("convergence", new ConvergenceChecker());
-      checkers.put("coverage", new CoverageChecker(
-          schedule.entries().stream().mapToInt(entry -> entry.faults().size()).sum(), scenario.minimumLeaderChanges()));
+      checkers.put("coverage", new CoverageChecker(schedule.faultCount(), scenario.minimumLeaderChanges()));
     }
     SequencedMap<String, List<String>> violations = new LinkedHashMap<>();
     for (Map.Entry<String, Checker> checker : checkers.entrySet()) {
