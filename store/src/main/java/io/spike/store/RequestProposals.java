@@ -1,13 +1,20 @@
 package io.spike.store;
 
+import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
+import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Blinded;
+import io.spike.store.entry.Part;
+import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Encrypter;
 import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.RecordedRequest;
+import io.spike.store.proposal.Revision;
 import io.spike.store.tenant.TenantMutation;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +62,26 @@ public final class RequestProposals {
         mutations);
   }
 
-  /** The first entry that a caller's request wrote; empty if it wrote none, or the log no longer remembers it. */
-  public Optional<Long> firstEntryOf(int tenant, String caller, String requestId) {
+  /** A caller's earlier request with this ID; empty if it wrote nothing, or the log no longer remembers it. */
+  public Optional<RecordedRequest> find(int tenant, String caller, String requestId) {
     TenantKeys keys = Unsealing.keys(unsealing.open(), tenant);
-    return log.firstEntryOf(tenant, keys.actor(caller), keys.request(requestId));
+    Blinded id = keys.request(requestId);
+    return log.outcomeOf(tenant, keys.actor(caller), id).flatMap(outcome -> log
+        .payload(outcome.sequence(), Part.REQUEST)
+        .map(stored -> new RecordedRequest(outcome, keys, id, fingerprint(outcome.sequence(), stored))));
+  }
+
+  private byte[] fingerprint(long sequence, byte[] stored) {
+    try {
+      return Payload.openClear(Part.REQUEST,
+          log.requireEntry(sequence).header().part(Part.REQUEST).orElseThrow().commitment(), stored);
+    } catch (UnopenableException e) {
+      throw new IllegalStateException("cannot read the fingerprint in entry " + sequence + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The secret or metadata record with this path or name, as the entry at {@code sequence} left it. */
+  public Revision revision(int tenant, Subject subject, String name, long sequence) {
+    return new Revision(tenant, subject, Unsealing.keys(unsealing.open(), tenant).stream(subject, name), sequence);
   }
 }

@@ -8,7 +8,7 @@ package io.spike.store.cluster;
  * tenant must take the next number, an entry adds keys only for its own tenant, imported version numbers must leave
  * room for more, other commands in a proposal must precede a new tenant key, every secret operation can expect a
  * version, and metadata records exist. Level 4: trusted issuers, and the {@code put} permission. Level 5: SPIFFE ID
- * patterns can use all of RE2.
+ * patterns can use all of RE2, and proposals have preconditions.
  */
 public final class FeatureLevel {
 
@@ -25,6 +25,8 @@ public final class FeatureLevel {
   public static final int SECRET_ATTRIBUTES = 4;
   /** From this level on, every member identifies its history in Raft messages, and messages without one are refused. */
   public static final int HISTORY_CHECKS = 5;
+  /** From this level on, a proposal can require revisions of secrets and metadata records to be current. */
+  public static final int PRECONDITIONS = 5;
   /** From this level on, the state tracks tenant usage. */
   public static final int USE = 3;
   /** From this level on, a log can continue in a new cluster epoch. */

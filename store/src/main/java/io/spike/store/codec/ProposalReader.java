@@ -14,6 +14,7 @@ import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,10 +40,14 @@ public final class ProposalReader {
       }
       return Optional.of(new Proposal(in.getTenant(), blinded(in.getActor()), blinded(in.getRequest()),
           in.getValidUntil(), in.getTenantAuthorization(), in.getSystemAuthorization(), in.getRootEpoch(),
-          List.copyOf(commands)));
+          List.copyOf(commands), in.getPreconditionList().stream().map(ProposalReader::decode).toList()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
       return Optional.empty();
     }
+  }
+
+  private static Revision decode(io.spike.store.proto.Revision in) {
+    return new Revision(in.getTenant(), Subject.of(in.getSubject()), blinded(in.getStream()), in.getSequence());
   }
 
   private static EncryptedCommand decode(io.spike.store.proto.Command in) {

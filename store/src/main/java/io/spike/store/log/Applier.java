@@ -14,17 +14,19 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;
 import io.spike.store.entry.Subject;
+import io.spike.store.metadata.MetadataHead;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.proposal.Revision;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
 import io.spike.store.scope.ScopeHead;
+import io.spike.store.secret.Secret;
 import io.spike.store.tenant.Tenant;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Decides proposals and folds the resulting events into the state. Deterministic: uses only its arguments, with no
  * clock or randomness.
  *
- * <p>One instance applies one batch. Checks run in this order: form, deduplication, expiry, staleness, rules.
+ * <p>One instance applies one batch. Checks run in this order: form, deduplication, expiry, staleness, precondition,
+ * rules.
  */
 final class Applier {
 
@@ -110,6 +113,9 @@ final class Applier {
       Refusal closed = closed(proposal);
       if (closed != null) {
         return refused(closed);
+      }
+      if (level() >= FeatureLevel.PRECONDITIONS && !proposal.precondition().stream().allMatch(this::isCurrent)) {
+        return refused(new Refusal.StaleRevision());
       }
     }
     return decideAll(proposal);
@@ -222,6 +228,16 @@ final class Applier {
     };
   }
 
+  private boolean isCurrent(Revision revision) {
+    byte[] head = batch.get(Family.HEADS, Keys.head(revision.tenant(), revision.subject(), revision.stream()));
+    if (head == null) {
+      return revision.sequence() == 0;
+    }
+    return revision.sequence() == (revision.subject() == Subject.SECRET
+        ? Secret.decode(head).last()
+        : MetadataHead.decode(head));
+  }
+
   /**
    * Control proposals are encrypted with their tenant's key, or need none and have epoch 0. One under an older key is
    * rejected however long it waited, since re-encryption would miss it.
@@ -238,23 +254,10 @@ final class Applier {
     if (record == null) {
       return null;
     }
-    ByteBuffer in = ByteBuffer.wrap(record);
-    long sequence = in.getLong();
-    int count = Short.toUnsignedInt(in.getShort());
-    long logTime = in.getLong();
-    byte[] then = batch.get(Family.PAYLOADS, Keys.part(sequence, Part.REQUEST));
+    Outcome.Accepted earlier = Window.outcome(record, sequence -> entry(batch, sequence));
+    byte[] then = batch.get(Family.PAYLOADS, Keys.part(earlier.sequence(), Part.REQUEST));
     EncryptedPart now = proposal.commands().getFirst().part(Part.REQUEST).orElseThrow();
-    if (then == null || !sameContent(then, now.stored())) {
-      return refused(new Refusal.RequestReused());
-    }
-    List<Long> versions = new ArrayList<>();
-    long clusterEpoch = 0;
-    for (int i = 0; i < count; i++) {
-      Header header = entry(batch, sequence + i);
-      clusterEpoch = i == 0 ? header.clusterEpoch() : clusterEpoch;
-      versions.add(header.version());
-    }
-    return new Outcome.Accepted(clusterEpoch, sequence, logTime, List.copyOf(versions), true);
+    return then != null && sameContent(then, now.stored()) ? earlier : refused(new Refusal.RequestReused());
   }
 
   /** Two unencrypted payloads have the same content if they differ only in their 32-byte salt. */

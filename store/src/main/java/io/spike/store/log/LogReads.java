@@ -6,6 +6,7 @@ import io.spike.store.audit.AccessHead;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.checkpoint.LogHead;
 import io.spike.store.policy.Policy;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.scope.ScopeHead;
 import io.spike.store.secret.Secret;
 import io.spike.store.node.NodeErasure;
@@ -53,10 +54,10 @@ public abstract class LogReads {
         .orElseThrow(() -> new IllegalStateException("entry " + sequence + " is missing from the log"));
   }
 
-  /** The first entry that a request wrote; empty if it wrote none, or the log no longer remembers it. */
-  public Optional<Long> firstEntryOf(int tenant, Blinded actor, Blinded request) {
+  /** The outcome of a request; empty if it wrote nothing, or the log no longer remembers it. */
+  public Optional<Outcome.Accepted> outcomeOf(int tenant, Blinded actor, Blinded request) {
     return Optional.ofNullable(rows.get(Family.REQUESTS, Keys.request(tenant, actor, request)))
-        .map(record -> ByteBuffer.wrap(record).getLong());
+        .map(record -> Window.outcome(record, sequence -> requireEntry(sequence).header()));
   }
 
   /** The bytes of the entry at {@code sequence}, as they are hashed. */

@@ -2,6 +2,7 @@ package io.spike.store.log;
 
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
+import io.spike.store.proposal.Revision;
 import io.spike.store.rocks.Family;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -61,6 +62,9 @@ final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
         (isNew.test(request) ? fresh : requests).add(request);
         for (EncryptedCommand command : proposal.commands()) {
           heads.add(Keys.head(proposal.tenant(), command.command().kind().subject(), command.stream()));
+        }
+        for (Revision revision : proposal.precondition()) {
+          heads.add(Keys.head(revision.tenant(), revision.subject(), revision.stream()));
         }
       }
     }

@@ -1,11 +1,15 @@
 package io.spike.store.log;
 
+import io.spike.store.entry.Header;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.Family;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 
 /**
  * Finds the expired records of the request deduplication window, oldest first. Caches only scan positions: results
@@ -121,5 +125,15 @@ final class Window {
   /** The value of a record by request: u64 sequence, u16 count, u64 log time. */
   static byte[] record(long sequence, int count, long logTime) {
     return ByteBuffer.allocate(18).putLong(sequence).putShort((short) count).putLong(logTime).array();
+  }
+
+  /** The outcome of the request that a {@link #record} stands for, as a retry receives it. */
+  static Outcome.Accepted outcome(byte[] record, LongFunction<Header> entries) {
+    ByteBuffer in = ByteBuffer.wrap(record);
+    long sequence = in.getLong();
+    List<Header> headers = LongStream.range(sequence, sequence + Short.toUnsignedInt(in.getShort())).mapToObj(entries)
+        .toList();
+    return new Outcome.Accepted(headers.getFirst().clusterEpoch(), sequence, in.getLong(),
+        headers.stream().map(Header::version).toList(), true);
   }
 }

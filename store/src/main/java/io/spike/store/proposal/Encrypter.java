@@ -1,8 +1,6 @@
 package io.spike.store.proposal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.PayloadCipher;
 import io.spike.store.crypto.RootKey;
@@ -13,7 +11,6 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPart;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -53,7 +50,8 @@ public final class Encrypter {
       commands.add(encrypt(root, wrapping, keys, caller, request, mutation, command, scopes, ordinal));
     }
     return new Proposal(keys.tenant(), keys.actor(caller.spiffeId()), request, bounds.validUntil(),
-        bounds.tenantAuthorization(), bounds.systemAuthorization(), root.epoch(), commands).encode();
+        bounds.tenantAuthorization(), bounds.systemAuthorization(), root.epoch(), commands,
+        mutations.getFirst() instanceof Mutation.Planned planned ? planned.precondition() : List.of()).encode();
   }
 
   private static EncryptedCommand encrypt(RootKey root, KeyWrapping wrapping, TenantKeys keys, Caller caller,
@@ -72,26 +70,9 @@ public final class Encrypter {
       parts.add(Envelope.keys(mutation.keys(wrapping, command)));
     }
     if (ordinal == 0) {
-      byte[] canonical = canonical(mutation, command);
-      parts.add(Envelope.request(keys.fingerprint(request, canonical)));
-      Crypto.wipe(canonical);
+      parts.add(Envelope.request(Fingerprint.of(keys, request, mutation, command)));
     }
     return new EncryptedCommand(command, stream, keys.epoch(), scopes, List.copyOf(parts));
-  }
-
-  /** The fingerprint's input. The same mutation yields the same bytes, whichever API it came through. */
-  private static byte[] canonical(Mutation mutation, Command command) {
-    byte[] path = mutation.path().getBytes(UTF_8);
-    byte[] content = mutation.content();
-    byte[] salt = mutation.salt();
-    Command.RequestFingerprint asked = command.asked();
-    ByteBuffer out = ByteBuffer
-        .allocate(1 + 2 + 4 + path.length + 4 + 8 * asked.numbers().size() + 1 + 8 + 4 + content.length + salt.length);
-    out.put((byte) asked.kind().subject().code()).putShort((short) asked.kind().code()).putInt(path.length).put(path);
-    out.putInt(asked.numbers().size());
-    asked.numbers().forEach(out::putLong);
-    out.put((byte) (asked.expectedVersion().isPresent() ? 1 : 0)).putLong(asked.expectedVersion().orElse(0));
-    return out.putInt(content.length).put(content).put(salt).array();
   }
 
   /** The system tenant has no name to blind: its record has the zero stream. */

@@ -73,6 +73,18 @@ public interface Mutation {
     return new Reasoned(path, command, value, reason);
   }
 
+  /**
+   * The first of the mutations that were derived from a request and the state. Requires {@link
+   * io.spike.store.cluster.FeatureLevel#PRECONDITIONS}.
+   *
+   * @param requestDigest a hash of the request as its caller sent it. The log recognizes a retry by it, whatever mutations the retry has
+   * @param precondition the proposal is refused unless all of these are still current
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Planned(String path, Command command, byte[] content, byte[] requestDigest, List<Revision> precondition)
+      implements
+        Mutation {}
+
   /** See {@link #unrepeatable}. */
   @SuppressWarnings("ArrayRecordComponent") // only mutations without a value are compared
   record Salted(String path, Command command, byte[] content, byte[] salt) implements Mutation {}

@@ -19,12 +19,19 @@ import java.util.Optional;
  * @param systemAuthorization the same for the system tenant
  * @param rootEpoch root epoch known to the proposer
  * @param commands at least one
+ * @param precondition the revisions that must be current
  */
 public record Proposal(int tenant, Blinded actor, Blinded request, long validUntil, long tenantAuthorization,
-    long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands) {
+    long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands, List<Revision> precondition) {
 
   /** The only form so far. */
   public static final int FORMAT = 1;
+
+  /** A proposal without a precondition. */
+  public Proposal(int tenant, Blinded actor, Blinded request, long validUntil, long tenantAuthorization,
+      long systemAuthorization, int rootEpoch, List<EncryptedCommand> commands) {
+    this(tenant, actor, request, validUntil, tenantAuthorization, systemAuthorization, rootEpoch, commands, List.of());
+  }
 
   /**
    * One command with its encrypted payloads.
@@ -61,6 +68,10 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
         .setTenantAuthorization(tenantAuthorization).setSystemAuthorization(systemAuthorization)
         .setRootEpoch(rootEpoch);
     commands.forEach(command -> out.addCommands(encode(command)));
+    for (Revision revision : precondition) {
+      out.addPreconditionBuilder().setTenant(revision.tenant()).setSubject(revision.subject().code())
+          .setStream(wrap(revision.stream().bytes())).setSequence(revision.sequence());
+    }
     return out.build().toByteArray();
   }
 

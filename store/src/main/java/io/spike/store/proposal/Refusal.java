@@ -47,6 +47,9 @@ public sealed interface Refusal {
   /** Encrypted under a key epoch that is no longer current: encrypt it again. */
   record StaleEpoch() implements OfProposal {}
 
+  /** A revision in the precondition is no longer current: derive the mutations again. */
+  record StaleRevision() implements OfProposal {}
+
   /** The request id was used by the same caller for something else. */
   record RequestReused() implements OfProposal {}
 
@@ -134,6 +137,7 @@ public sealed interface Refusal {
       case TenantNameTaken _ -> 12;
       case AlreadyInitialized _ -> 13;
       case NotReady _ -> 14;
+      case StaleRevision _ -> 15;
       case CheckpointWrong _ -> 20;
       case CheckpointNotDue _ -> 21;
       case NothingNew _ -> 22;
@@ -173,6 +177,7 @@ public sealed interface Refusal {
       case 12 -> new TenantNameTaken();
       case 13 -> new AlreadyInitialized();
       case 14 -> new NotReady();
+      case 15 -> new StaleRevision();
       case 20 -> new CheckpointWrong();
       case 21 -> new CheckpointNotDue();
       case 22 -> new NothingNew();

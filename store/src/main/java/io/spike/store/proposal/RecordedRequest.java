@@ -1,0 +1,35 @@
+package io.spike.store.proposal;
+
+import io.spike.store.crypto.TenantKeys;
+import io.spike.store.entry.Blinded;
+import java.security.MessageDigest;
+
+/** A committed request that the log still remembers by its ID. */
+public final class RecordedRequest {
+
+  private final Outcome.Accepted outcome;
+  private final TenantKeys keys;
+  private final Blinded id;
+  private final byte[] fingerprint;
+
+  public RecordedRequest(Outcome.Accepted outcome, TenantKeys keys, Blinded id, byte[] fingerprint) {
+    this.outcome = outcome;
+    this.keys = keys;
+    this.id = id;
+    this.fingerprint = fingerprint.clone();
+  }
+
+  public Outcome.Accepted outcome() {
+    return outcome;
+  }
+
+  /** Whether it was submitted as {@link Mutation.Planned} with this digest. */
+  public boolean hasDigest(byte[] requestDigest) {
+    return MessageDigest.isEqual(fingerprint, Fingerprint.ofRequest(keys, id, requestDigest));
+  }
+
+  /** Whether the log would accept a proposal that begins with {@code first} as a retry of it. */
+  public boolean beganWith(Mutation first) {
+    return MessageDigest.isEqual(fingerprint, Fingerprint.of(keys, id, first, first.command()));
+  }
+}
