@@ -252,6 +252,7 @@ public final class NexusNode implements AutoCloseable {
         BackupRoutes.of(new BackupRequests(store, raft, reader, backups))).flatMap(List::stream).toList());
     Metrics metrics = new Metrics(state, store, identity, config.dataDirectory());
     metrics.zones(zones::warning);
+    metrics.quorumRounds(reader::requestRounds);
     ExpiryMetrics expiry = new ExpiryMetrics(new Expirations(store, node.newMetadataReader()),
         RunCondition.ofLeaderWithKeys(store, raft));
     metrics.expiry(expiry);

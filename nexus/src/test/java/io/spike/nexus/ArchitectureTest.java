@@ -15,6 +15,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.spike.api.wire.GoTime;
+import io.spike.nexus.call.AuditDetails;
 import io.spike.nexus.cluster.Membership;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
@@ -88,7 +89,8 @@ class ArchitectureTest {
   static final ArchRule ONLY_LOG_WRITERS_MARK_A_CALL_AS_LOGGED = noClasses().that()
       .doNotBelongToAnyOf(Writer.class, Sealing.class, RecoveryShards.class, KeyRotations.class,
           TenantKeyHolding.class, TenantLifecycle.class, OperatorGrants.class, Membership.class)
-      .should().callMethod(Call.class, "isDoneByEntry");
+      .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
+      .should().callMethod(AuditDetails.class, "setRecordedByEntry");
 
   @ArchTest
   static final ArchRule ONLY_THE_PIPELINE_MAPS_FAILURES = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)

@@ -182,14 +182,14 @@ class Invariant10CurrentPermissionsIT {
     reader(node).read(call, view -> {
       authorizedOn.add(view.state());
       if (authorizedOn.size() == 1) {
-        call.isGivenBy("policy revoked version 1", "repeated-read");
+        call.audit().setAllowedBy("policy revoked version 1", "repeated-read");
         create(node, "repeated-read");
       }
       return "";
     });
     assertThat(authorizedOn).hasSize(2);
-    assertThat(call.givenBy()).isEmpty();
-    assertThat(call.giver()).isEmpty();
+    assertThat(call.audit().allowedBy()).isEmpty();
+    assertThat(call.audit().resultTenant()).isEmpty();
   }
 
   private static Call call(TestCluster cluster, String path, String request) {

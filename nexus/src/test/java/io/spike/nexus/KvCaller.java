@@ -16,6 +16,7 @@ import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.secret.MetadataReader;
 import io.spike.nexus.secret.Patch;
+import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.VersionChange;
 import io.spike.nexus.secret.VersionChange.Action;
@@ -86,7 +87,8 @@ final class KvCaller {
 
   /** Returns the number of the new version, or of the deleted version that could not be patched. */
   long patch(String path, Patch patch, OptionalLong cas) throws Exception {
-    return secrets.patch(call(Operation.SECRET_PUT, path), TenantPath.parse(path), VersionSelection.NEWEST, patch, cas)
+    return secrets.patch(call(Operation.SECRET_PUT, path), TenantPath.parse(path), VersionSelection.NEWEST, patch,
+        new RequestDigest(), cas)
         .value().version()
         .number();
   }

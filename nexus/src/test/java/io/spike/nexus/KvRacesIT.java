@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.secret.MetadataUpdate;
+import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.VersionChange.Action;
@@ -51,7 +52,7 @@ class KvRacesIT {
 
   private void change(String path, MetadataUpdate change) throws Exception {
     other.secrets().updateMetadata(other.call(Operation.SECRET_TERMS, path), TenantPath.parse(path),
-        VersionSelection.NEWEST, change);
+        VersionSelection.NEWEST, change, new RequestDigest());
   }
 
   private void remove(String path) throws Exception {
@@ -118,7 +119,7 @@ class KvRacesIT {
       afterCommit.set(each.getValue());
       SecretState.Version patchRacingWith = writer.secrets()
           .patch(writer.call(Operation.SECRET_PUT, path), TenantPath.parse(path),
-              VersionSelection.NEWEST, byte[]::clone, ANY)
+              VersionSelection.NEWEST, byte[]::clone, new RequestDigest(), ANY)
           .value().version();
       assertThat(patchRacingWith.number()).as(path).isEqualTo(newest + 1);
       assertThat(patchRacingWith.readable()).as("%s: the patch has taken effect", path).isTrue();

@@ -22,6 +22,7 @@ import io.spike.keeper.Shamir;
 import io.spike.nexus.RawHttps.Answer;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.policy.PolicyDraft;
+import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.EventStore;
 import io.spike.store.TenantParts;
@@ -206,7 +207,7 @@ class TenantMoveIT {
     NexusNode node = source.node(source.leader());
     KvCaller caller = new KvCaller(source, node, node.raft()::submit, () -> {});
     caller.secrets().updateMetadata(caller.call(Operation.SECRET_TERMS, path), TenantPath.parse(path),
-        VersionSelection.NEWEST, _ -> newer);
+        VersionSelection.NEWEST, _ -> newer, new RequestDigest());
     VaultCalls.call(from, 204, "POST", "secret/metadata/db", "{\"max_versions\":3}", "X-Vault-Namespace: newer");
 
     importChunks(to, export(from, "newer", line(to, "/v1/tenants/import-key")), "", false);

@@ -2,6 +2,7 @@ package io.spike.nexus.access;
 
 import io.spike.identity.Role;
 import io.spike.identity.SpiffeId;
+import io.spike.store.proposal.Revision;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,11 @@ public record Credential(SpiffeId id, Method method, String tenant, @Nullable Lo
   public interface Validity {
     /** Why the credential is no longer valid in this node's current state; empty if it is. */
     Optional<String> whyInvalid() throws TenantClosedException;
+
+    /** The record that a revocation changes, as this node has it; empty if the credential cannot be revoked. */
+    default Optional<Revision> revision() {
+      return Optional.empty();
+    }
   }
 
   /** A credential that stays valid for the whole request. */

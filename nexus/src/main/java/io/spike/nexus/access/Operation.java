@@ -197,7 +197,7 @@ public enum Operation {
     VALUES,
     /**
      * Responses reveal no stored data, so they get an access record only if they {@linkplain
-     * io.spike.nexus.call.Call#opensNames() decrypted names}.
+     * io.spike.nexus.call.AuditDetails#setNamesDecrypted() decrypted names}.
      */
     UNRECORDED
   }

@@ -51,7 +51,8 @@ public final class AuthenticatorChain implements Authenticator {
       return Authenticator.certificate(request).orElseThrow(() -> Failure.NO_CREDENTIALS);
     }
     Optional<Credential> credential = Tokens.isOne(bearer.get())
-        ? byToken(bearer.get(), READS.contains(request.method()) || operation.maySkipResponse())
+        ? byToken(bearer.get(), READS.contains(request.method()) || operation.maySkipResponse()
+            || operation == Operation.SECRET_PUT)
         : byJwtSvid(bearer.get());
     if (credential.isPresent()) {
       return credential.get();
@@ -61,14 +62,19 @@ public final class AuthenticatorChain implements Authenticator {
         Authenticator.certificate(request).orElseThrow(() -> Failure.INVALID_TOKEN), "the token is not valid");
   }
 
-  /** Empty if this cluster did not issue the token. */
-  private Optional<Credential> byToken(String text, boolean isRead) throws Exception {
+  /**
+   * Empty if this cluster did not issue the token.
+   *
+   * @param isCheckedAgain whether the operation notices a revocation by itself: a read after it has caught up, a put through its
+   *     precondition
+   */
+  private Optional<Credential> byToken(String text, boolean isCheckedAgain) throws Exception {
     Optional<Credential> token = tokens.credential(text);
     if (token.isEmpty()) {
       return token;
     }
-    // A read catches this node up anyway, and the token is checked again then. Before a rejection, catch up on renewals.
-    if (!isRead || whyInvalid(token.get()).isPresent()) {
+    // Before a rejection, catch up on renewals.
+    if (!isCheckedAgain || whyInvalid(token.get()).isPresent()) {
       tokens.catchUp();
       Optional<String> reason = whyInvalid(token.get());
       if (reason.isPresent()) {

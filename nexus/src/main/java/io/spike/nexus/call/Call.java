@@ -22,13 +22,9 @@ public final class Call {
   private final ReadMode mode;
   private final Rates rates;
   private final Denials denials;
+  private final AuditDetails audit = new AuditDetails();
   private boolean counted;
   private Instant deadline;
-  private boolean opensNames;
-  private boolean onRecord;
-  private long version;
-  private String rule = "";
-  private String giver = "";
 
   /** Per-tenant rate limits. */
   @FunctionalInterface
@@ -115,60 +111,7 @@ public final class Call {
     denials.record(denial);
   }
 
-  /** Marks the call as decrypting names in the log, so that it needs an access record. */
-  public void opensNames() {
-    opensNames = true;
-  }
-
-  /** Whether the call decrypted names in the log. */
-  public boolean hasOpenedNames() {
-    return opensNames;
-  }
-
-  /** Marks the call as recorded by its own log entry, so that it needs no access record. */
-  public void isDoneByEntry() {
-    onRecord = true;
-  }
-
-  /** Whether a log entry records the call. */
-  public boolean hasEntry() {
-    return onRecord;
-  }
-
-  public void reads(long ofVersion) {
-    version = ofVersion;
-  }
-
-  /** The version whose values the response contains; 0 for none. */
-  public long version() {
-    return version;
-  }
-
-  /**
-   * For a call open to anyone, records the role or policy {@code by} that allowed a result. Only the first is kept.
-   *
-   * @param tenant the tenant's name; empty for the system tenant
-   */
-  public void isGivenBy(String by, String tenant) {
-    if (rule.isEmpty()) {
-      rule = by;
-      giver = tenant;
-    }
-  }
-
-  /** Resets the call for a retry after permissions changed. Nothing has been returned yet. */
-  public void restarts() {
-    rule = "";
-    giver = "";
-  }
-
-  /** The role or policy that allowed a result; empty if the rule that allowed the call applies. */
-  public String givenBy() {
-    return rule;
-  }
-
-  /** The tenant that the result belongs to; empty for the system tenant or if {@link #givenBy} is empty. */
-  public String giver() {
-    return giver;
+  public AuditDetails audit() {
+    return audit;
   }
 }

@@ -147,7 +147,7 @@ public final class Membership {
           "cannot record the membership change until every node runs a version that supports it; "
               + "upgrade all nodes");
     }
-    call.isDoneByEntry();
+    call.audit().setRecordedByEntry();
     order(call, order);
     return new Result<>(new MembersAnswer(list(), warning, null), store.state().position());
   }

@@ -133,7 +133,7 @@ final class Failures {
       case Refusal.ClusterSealed _ ->
         Failure.notReady(Reason.SEALED, "the cluster was sealed by an operator; run 'spike operator unseal'");
       case Refusal.NotReady _ -> Failure.notReady(Reason.UNINITIALIZED, "the cluster is being initialized");
-      case Refusal.Malformed _,Refusal.Expired _,Refusal.TooEarly _,Refusal.StaleAuthorization _,Refusal.StaleEpoch _,Refusal.TenantNumberTaken _,Refusal.TenantNameTaken _,Refusal.AlreadyInitialized _,Refusal.CheckpointWrong _,Refusal.CheckpointNotDue _,Refusal.StateRootNotDue _,Refusal.NothingNew _ ->
+      case Refusal.Malformed _,Refusal.Expired _,Refusal.TooEarly _,Refusal.StaleAuthorization _,Refusal.StaleEpoch _,Refusal.StaleRevision _,Refusal.TenantNumberTaken _,Refusal.TenantNameTaken _,Refusal.AlreadyInitialized _,Refusal.CheckpointWrong _,Refusal.CheckpointNotDue _,Refusal.StateRootNotDue _,Refusal.NothingNew _ ->
         unexpected(new IllegalStateException("refused: " + refusal));
     };
   }

@@ -12,17 +12,15 @@ import io.spike.nexus.audit.Answer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.RequestScope;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.Tenant;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a route of any API: parse the request, authenticate, authorize, validate, execute. A few routes also authorize
@@ -34,13 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Pipeline {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
-
-  /** How much of a rejected body is drained, so that the client can read the rejection. */
-  private static final int MAX_DISCARDED = 6 << 20;
-
-  private final TenantRates rates = new TenantRates();
-  private final FairQueue turns = new FairQueue(Admission.MAX_REQUESTS, System::nanoTime);
+  private final Throttle throttle = new Throttle();
   private final Authenticator authenticator;
   private final Authorizer authorizer;
   private final Audit audit;
@@ -61,6 +53,11 @@ final class Pipeline {
 
   /** Never throws, unless an {@link Error} prevents any response. */
   <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestContext notes) {
+    return RequestScope.run(() -> dispatch(api, match, in, id, deadline, notes));
+  }
+
+  private <Q> HttpResponse dispatch(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline,
+      RequestContext notes) {
     Match.Resolver resolver = match.resolver();
     if (resolver != null) {
       return resolved(api, match.route(), resolver, in, id, deadline, notes);
@@ -78,10 +75,10 @@ final class Pipeline {
       Credential caller = authenticate(api, provisional, provisional.operation().word(), in);
       match = authenticatedAs(caller, resolver.resolve(authorizer.principal(caller), deadline));
     } catch (Throwable e) {
-      discardBody(in);
+      RequestBodies.discard(in);
       return rejected(api, provisional, e, in, id, deadline, notes);
     }
-    return run(api, match, in, id, deadline, notes);
+    return dispatch(api, match, in, id, deadline, notes);
   }
 
   private static <Q> Match<Q> authenticatedAs(Credential caller, Match<Q> match) {
@@ -115,7 +112,7 @@ final class Pipeline {
         return authorized(api, route, request, in, id, deadline, notes);
       } finally {
         if (route.streamed()) {
-          discardBody(in);
+          RequestBodies.discard(in);
         } else if (request instanceof AutoCloseable holdsSecrets) {
           holdsSecrets.close();
         }
@@ -152,7 +149,7 @@ final class Pipeline {
     try {
       authorize(permissions(authenticate(api, route, resource, in), route, resource, in, notes), deadline);
     } catch (Exception e) {
-      discardBody(in);
+      RequestBodies.discard(in);
       throw e;
     }
   }
@@ -175,22 +172,6 @@ final class Pipeline {
     notes.judges(access, presenter);
     Permissions permissions = new Permissions(authorizer, access, in.address());
     return presenter.isEmpty() ? permissions : permissions.presentedBy(presenter);
-  }
-
-  /**
-   * Drains the rest of the body for a limited time, without buffering it. Responding earlier would cost the client its
-   * connection.
-   */
-  static void discardBody(HttpRequest in) {
-    if (in.awaitsLeave()) {
-      return;
-    }
-    in.arriving().until(Call.deadlineFromNow());
-    try {
-      in.arriving().discard(MAX_DISCARDED);
-    } catch (IOException | RuntimeException e) {
-      LOG.debug("cannot drain the rest of a request body", e);
-    }
   }
 
   private <Q> HttpResponse authorized(Api api, Route<Q> route, Q request, HttpRequest in, RequestId id,
@@ -218,7 +199,7 @@ final class Pipeline {
     }
     Optional<Tenant> tenant = authorizer.tenant(permissions.access(), view.get());
     if (tenant.isPresent()) {
-      rates.take(tenant.get(), System.nanoTime());
+      throttle.take(tenant.get());
     }
     audit.allowed(permissions.access(), id.value());
     @Nullable
@@ -226,18 +207,10 @@ final class Pipeline {
     if (fault != null) {
       throw Failure.badRequest(fault);
     }
-    Call call = new Call(permissions, id.value(), api.mode(route.operation(), in), deadline,
-        of -> rates.take(of, System.nanoTime()),
+    Call call = new Call(permissions, id.value(), api.mode(route.operation(), in), deadline, throttle,
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
     notes.goesOnAs(call);
-    return route.operation().takesTurns() ? inTurn(route, call, request) : route.handler().handle(call, request);
-  }
-
-  private <Q> HttpResponse inTurn(Route<Q> route, Call call, Q request) throws Exception {
-    try (FairQueue.Ticket turn = turns.ask(call.permissions().access().tenant())) {
-      turn.await(call.deadline());
-      return route.handler().handle(call, request);
-    }
+    return throttle.run(call, () -> route.handler().handle(call, request));
   }
 
   /** Catches up before denying, because the permission may have been granted through another node. */

@@ -82,12 +82,12 @@ final class RequestContext {
   boolean areForTheLog() {
     return call == null
         ? operation != null && operation.recorded()
-        : !call.hasEntry() && (operation != null && operation.recorded() || call.hasOpenedNames());
+        : !call.audit().isRecordedByEntry() && (operation != null && operation.recorded() || call.audit().hasDecryptedNames());
   }
 
   /** The rule that allowed the response. For operations open to anyone, the service supplies it. */
   private String rule() {
-    return call == null || call.givenBy().isEmpty() ? rule : call.givenBy();
+    return call == null || call.audit().allowedBy().isEmpty() ? rule : call.audit().allowedBy();
   }
 
   /** The access record for a response; empty if the caller was denied or nothing was executed. */
@@ -99,7 +99,7 @@ final class RequestContext {
                 new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject,
                 id.value(), begun,
                 given.status() < FIRST_ERROR ? "" : code(given),
-                call == null || given.status() >= FIRST_ERROR ? 0 : call.version(), call == null ? "" : call.giver(),
+                call == null || given.status() >= FIRST_ERROR ? 0 : call.audit().versionRead(), call == null ? "" : call.audit().resultTenant(),
                 deadline));
   }
 

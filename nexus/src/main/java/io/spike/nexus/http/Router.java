@@ -155,7 +155,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
       HttpResponse answer = api.failed(refusal).because(refusal);
       Thread.ofVirtual().name("refusal").start(() -> {
         try {
-          Pipeline.discardBody(in);
+          RequestBodies.discard(in);
         } finally {
           send(answer, callback);
         }

@@ -80,7 +80,7 @@ public final class Differences {
       }
       return new Page(first, last, OwnEntries.of(call.principal(), store)).fill(next);
     });
-    call.opensNames();
+    call.audit().setNamesDecrypted();
     return page;
   }
 

@@ -60,7 +60,7 @@ public final class Entries {
       return page(from, to, view.state().sequence(), shown);
     });
     if (page.value().entries().stream().anyMatch(Entries::tells)) {
-      call.opensNames();
+      call.audit().setNamesDecrypted();
     }
     return page;
   }

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class Reader {
   private final EventStore store;
   private final Function<Instant, CompletableFuture<@Nullable Void>> confirmation;
   private final InstantSource clock;
+  private final LongAdder requestRounds = new LongAdder();
 
   /** A read operation on one view. */
   @FunctionalInterface
@@ -78,7 +80,7 @@ public final class Reader {
         return new Result<>(found, view.position());
       }
       discard(found);
-      call.restarts();
+      call.audit().clearAllowedBy();
       // Permissions change only through a log entry.
       Await.on(store.log().await(state.sequence() + 1), call.deadline());
     }
@@ -95,8 +97,18 @@ public final class Reader {
     }
   }
 
-  /** Waits until this node holds every write acknowledged anywhere before this call. */
+  /**
+   * Waits until this node holds every write acknowledged anywhere before the {@linkplain RequestScope current request} arrived or, outside
+   * a request, before this call.
+   */
   public void confirm(Instant deadline) throws Exception {
+    if (!RequestScope.hasCaughtUp()) {
+      confirmNow(deadline);
+    }
+  }
+
+  /** Like {@link #confirm}, but always as of this call. For a request that has waited for a lock or for other work. */
+  public void confirmNow(Instant deadline) throws Exception {
     try {
       Await.on(confirmation.apply(deadline));
     } catch (UnavailableException e) {
@@ -106,6 +118,14 @@ public final class Reader {
       // Retry once: all peer connections may be renewed at the same time. A partitioned leader fails the retry too.
       Await.on(confirmation.apply(deadline));
     }
+    if (RequestScope.markCaughtUp()) {
+      requestRounds.increment();
+    }
+  }
+
+  /** How often requests have waited for a quorum round. */
+  public long requestRounds() {
+    return requestRounds.sum();
   }
 
   /**

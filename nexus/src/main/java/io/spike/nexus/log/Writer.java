@@ -173,7 +173,7 @@ public final class Writer {
   public Outcome.Accepted write(Call call, String requestId, List<Mutation> mutations, Judge authorize)
       throws Exception {
     Outcome.Accepted accepted = write(requestId, mutations, call.deadline(), authorize);
-    call.isDoneByEntry();
+    call.audit().setRecordedByEntry();
     return accepted;
   }
 

@@ -1,6 +1,7 @@
 package io.spike.nexus.metrics;
 
 import io.prometheus.metrics.config.EscapingScheme;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** All metrics of one node. Thread-safe. */
@@ -50,6 +52,12 @@ public final class Metrics {
         "1 if the cluster cannot survive the loss of one zone because it holds too many nodes or "
             + "Keepers. Reported by the leader.",
         warning.get().isPresent() ? 1 : 0)));
+  }
+
+  public void quorumRounds(LongSupplier count) {
+    CounterWithCallback.builder().name("spike_request_quorum_rounds")
+        .help("How often requests waited for this node to catch up with the quorum.")
+        .callback(sample -> sample.call((double) count.getAsLong())).register(registry);
   }
 
   public void answered(AuditLine line) {

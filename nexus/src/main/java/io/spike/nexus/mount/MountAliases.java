@@ -83,7 +83,7 @@ public final class MountAliases {
     return change(call, number, "delete " + path, table -> {
       // A retry does not find the alias that its first attempt deleted.
       if (!table.folders().containsKey(path)
-          && store.requests().firstEntryOf(number, call.principal().toString(), call.requestId()).isEmpty()) {
+          && store.requests().find(number, call.principal().toString(), call.requestId()).isEmpty()) {
         throw Failure.notFound("there is no such mount alias");
       }
       return table.without(path);

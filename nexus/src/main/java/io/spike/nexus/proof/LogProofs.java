@@ -98,7 +98,7 @@ public final class LogProofs {
       return prover.prove(sequence);
     });
     if (!bundle.value().parts().isEmpty()) {
-      call.opensNames();
+      call.audit().setNamesDecrypted();
     }
     return bundle;
   }
@@ -122,7 +122,7 @@ public final class LogProofs {
       awaitSigned(support.isEmpty() ? last : Math.max(last, support.last()), call.deadline());
       return prover.span(first, last, support);
     });
-    call.opensNames();
+    call.audit().setNamesDecrypted();
     return span;
   }
 

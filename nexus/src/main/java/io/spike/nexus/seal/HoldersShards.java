@@ -94,7 +94,7 @@ public final class HoldersShards implements AutoCloseable {
     if (status.role() != Role.LEADER || !status.ready()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     }
-    reader.confirm(deadline);
+    reader.confirmNow(deadline);
     if (!store.unsealing().isUnsealed()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY,
           "the leader is sealed; unseal the cluster before the tenant");

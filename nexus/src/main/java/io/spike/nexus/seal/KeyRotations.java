@@ -34,7 +34,7 @@ public final class KeyRotations {
   public Result<Long> rotateTenantKey(Call call, String tenant) throws Exception {
     reader.confirm(call.deadline());
     long epoch = tenantRotations.start(call, tenant);
-    call.isDoneByEntry();
+    call.audit().setRecordedByEntry();
     return new Result<>(epoch, store.state().position());
   }
 
@@ -42,7 +42,7 @@ public final class KeyRotations {
   public Result<Long> rotateCipherKey(Call call, String tenant) throws Exception {
     reader.confirm(call.deadline());
     long epoch = tenantRotations.rotateCipher(call, tenant);
-    call.isDoneByEntry();
+    call.audit().setRecordedByEntry();
     return new Result<>(epoch, store.state().position());
   }
 
@@ -73,7 +73,7 @@ public final class KeyRotations {
         }
       }
     }
-    call.isDoneByEntry();
+    call.audit().setRecordedByEntry();
     LogState after = store.state();
     Cluster cluster = after.initialized();
     return new Result<>(new RootKey(Integer.toUnsignedLong(cluster.rootEpoch()), RootKeyReport.rotation(cluster)),

@@ -72,7 +72,7 @@ public final class RecoveryShards {
     if (!(outcome instanceof Outcome.Accepted accepted)) {
       throw new IllegalStateException("cannot record the export of recovery shards: " + outcome);
     }
-    call.isDoneByEntry();
+    call.audit().setRecordedByEntry();
     RootEpoch recorded = recorded(accepted.sequence());
     LOG.warn("issued all recovery shards of root epoch {} to {}", Integer.toUnsignedString(recorded.number()),
         caller.spiffeId());

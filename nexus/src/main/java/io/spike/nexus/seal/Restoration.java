@@ -164,7 +164,7 @@ public final class Restoration implements AutoCloseable {
     if (status.role() != Role.LEADER || !status.ready()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     }
-    reader.confirm(deadline);
+    reader.confirmNow(deadline);
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.distributed()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_READY, "the cluster is not initialized");

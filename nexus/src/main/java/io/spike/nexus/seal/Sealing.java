@@ -45,7 +45,7 @@ public final class Sealing {
     if (!current(call).sealed()) {
       Caller caller = call.permissions().on(store.state());
       recorded(writer.control(() -> store.control().seal(caller), call.deadline()));
-      call.isDoneByEntry();
+      call.audit().setRecordedByEntry();
       LOG.warn("the cluster was sealed by {}", caller.spiffeId());
     }
     return store.state().position();
@@ -66,7 +66,7 @@ public final class Sealing {
       }
       try (SecretBytes key = found.get()) {
         recorded(writer.control(() -> store.control().unseal(key, caller, KeySource.KEEPERS, ""), call.deadline()));
-        call.isDoneByEntry();
+        call.audit().setRecordedByEntry();
         LOG.warn("the cluster was unsealed by {}", caller.spiffeId());
         store.unsealing().unseal(key.duplicate());
       }

@@ -1,10 +1,7 @@
 package io.spike.nexus.secret;
 
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.log.RefusedException;
 import io.spike.raft.model.UnavailableException;
-import io.spike.store.crypto.Crypto;
-import io.spike.store.proposal.Refusal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -12,7 +9,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -27,26 +23,18 @@ final class IdempotencyCache {
   private static final int MAX = 10_000;
 
   private final InstantSource clock;
-  private final Map<String, Unsure> writes = new LinkedHashMap<>();
+  private final Map<String, Pending> writes = new LinkedHashMap<>();
 
   IdempotencyCache(InstantSource clock) {
     this.clock = clock;
   }
 
-  /**
-   * Identifies a write in the log.
-   *
-   * @param requestId the idempotency key
-   * @param cas the expected newest version, 0 for none; empty for no check
-   */
-  record Attempt(String requestId, OptionalLong cas) {}
+  private record Pending(String requestId, Instant until) {}
 
-  private record Unsure(Attempt attempt, Instant until) {}
-
-  /** A write, sent as one attempt or another. */
+  /** A write that can be sent under any request ID. */
   @FunctionalInterface
   interface Write<T> {
-    T as(Attempt attempt) throws Exception;
+    T send(String requestId) throws Exception;
   }
 
   /** Examines the result of a write. */
@@ -58,73 +46,64 @@ final class IdempotencyCache {
   /**
    * Runs {@code write}.
    *
-   * @param own the attempt to use unless this is a retry
-   * @param stands whether the earlier attempt's result is valid for this request. If not, or if the log can no longer
-   *     match that attempt because its values were removed, the write is sent as {@code own}
-   * @param parts the caller, path and content; equal for identical requests
+   * @param digest of the caller and the request; equal for identical requests
+   * @param requestId the ID to use unless this is a retry
+   * @param isValid whether the earlier attempt's result is valid for this request. If not, or if the log cannot match
+   *     that attempt, the write is sent under {@code requestId}
    */
-  <T> T once(Attempt own, Write<T> write, Check<T> stands, byte[]... parts) throws Exception {
-    String what = HexFormat.of().formatHex(digest(parts));
-    Optional<Attempt> first = earlier(what).filter(attempt -> !attempt.equals(own));
-    if (first.isPresent()) {
+  <T> T once(byte[] digest, String requestId, Write<T> write, Check<T> isValid) throws Exception {
+    String key = HexFormat.of().formatHex(digest);
+    Optional<String> earlier = pending(key).filter(id -> !id.equals(requestId));
+    if (earlier.isPresent()) {
       try {
-        T made = sent(what, first.get(), write);
-        if (stands.test(made)) {
-          return made;
+        T result = send(key, earlier.get(), write);
+        if (isValid.test(result)) {
+          return result;
         }
-      } catch (RefusedException e) {
-        if (!(e.refusal() instanceof Refusal.RequestReused)) {
+      } catch (Failure e) {
+        if (!e.equals(Failure.REQUEST_REUSED)) {
           throw e;
         }
-        forget(what, first.get());
       }
     }
-    return sent(what, own, write);
+    return send(key, requestId, write);
   }
 
-  private <T> T sent(String what, Attempt attempt, Write<T> write) throws Exception {
+  private <T> T send(String key, String requestId, Write<T> write) throws Exception {
     try {
-      T made = write.as(attempt);
-      forget(what, attempt);
-      return made;
+      T result = write.send(requestId);
+      forget(key, requestId);
+      return result;
     } catch (UnavailableException e) {
       if (e.outcomeUnknown()) {
-        keep(what, attempt);
+        remember(key, requestId);
       }
       throw e;
     } catch (TimeoutException e) {
-      keep(what, attempt);
+      remember(key, requestId);
       throw e;
     } catch (Failure e) {
       // The outcome is now known, so the next identical request is a new write.
-      forget(what, attempt);
+      forget(key, requestId);
       throw e;
     }
   }
 
-  private static byte[] digest(byte[]... parts) {
-    byte[][] digests = new byte[parts.length][];
-    for (int i = 0; i < parts.length; i++) {
-      digests[i] = Crypto.sha256(parts[i]);
-    }
-    return Crypto.sha256(digests);
+  private synchronized Optional<String> pending(String key) {
+    return Optional.ofNullable(writes.get(key)).filter(write -> !write.until.isBefore(clock.instant()))
+        .map(Pending::requestId);
   }
 
-  private synchronized Optional<Attempt> earlier(String what) {
-    return Optional.ofNullable(writes.get(what)).filter(unsure -> !unsure.until.isBefore(clock.instant()))
-        .map(Unsure::attempt);
+  private synchronized void forget(String key, String requestId) {
+    writes.computeIfPresent(key, (_, write) -> write.requestId.equals(requestId) ? null : write);
   }
 
-  private synchronized void forget(String what, Attempt attempt) {
-    writes.computeIfPresent(what, (_, unsure) -> unsure.attempt.equals(attempt) ? null : unsure);
-  }
-
-  private synchronized void keep(String what, Attempt attempt) {
+  private synchronized void remember(String key, String requestId) {
     // Reinsert, so that the most recent entry is evicted last.
-    writes.remove(what);
+    writes.remove(key);
     if (writes.size() >= MAX) {
       writes.remove(writes.keySet().iterator().next());
     }
-    writes.put(what, new Unsure(attempt, clock.instant().plus(KEPT)));
+    writes.put(key, new Pending(requestId, clock.instant().plus(KEPT)));
   }
 }

@@ -68,7 +68,7 @@ public final class MetadataReader {
     return sequence == 0 ? 0 : store.log().requireEntry(sequence).header().logTime();
   }
 
-  /** Whether a metadata entry only served as the precondition of an earlier command in its proposal. */
+  /** Whether a metadata entry only served as the precondition of an earlier command; see {@link MixedVersionWrites}. */
   public boolean isGuard(Header header) {
     return header.ordinal() > 0 && fields(header.sequence()).equals(fields(header.previous()));
   }
@@ -101,7 +101,7 @@ public final class MetadataReader {
 
     private final @Nullable Past past;
     private final long pastTime;
-    private final Map<Integer, MetadataFields> defaults = new HashMap<>();
+    private final Map<Integer, Long> defaultsSequences = new HashMap<>();
 
     private Snapshot(@Nullable Past past, long pastTime) {
       this.past = past;
@@ -122,11 +122,15 @@ public final class MetadataReader {
 
     /** The tenant's settings for all its secrets. */
     public MetadataFields defaults(int tenant) {
-      return defaults.computeIfAbsent(tenant, _ -> fields(sequence(tenant, MetadataFields.ALL)));
+      return fields(defaultsSequence(tenant));
+    }
+
+    private long defaultsSequence(int tenant) {
+      return defaultsSequences.computeIfAbsent(tenant, _ -> sequence(tenant, MetadataFields.ALL));
     }
 
     private SecretState state(int tenant, long sequence, @Nullable Secret stored) {
-      return new SecretState(stored, sequence, fields(sequence), defaults(tenant), past == null ? now() : pastTime);
+      return new SecretState(stored, sequence, fields(sequence), defaultsSequence(tenant), defaults(tenant), past == null ? now() : pastTime);
     }
 
     private long sequence(int tenant, String name) {

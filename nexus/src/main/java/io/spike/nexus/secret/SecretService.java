@@ -9,20 +9,24 @@ import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.log.Await;
 import io.spike.nexus.log.ReadView;
 import io.spike.nexus.log.Reader;
-import io.spike.nexus.log.RefusedException;
 import io.spike.nexus.log.Writer;
+import io.spike.nexus.secret.WriteExecutor.Committed;
+import io.spike.nexus.secret.WriteExecutor.Request;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.log.LogPosition;
 import io.spike.store.metadata.MetadataFields;
+import io.spike.store.proposal.Outcome;
 import io.spike.store.secret.Secret;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -44,7 +48,7 @@ public final class SecretService {
   private final EventStore store;
   private final Tenants tenants;
   private final Reader reader;
-  private final Writer writer;
+  private final WriteExecutor executor;
   private final MetadataReader metadata;
   private final SecretNames names;
   private final IdempotencyCache retries;
@@ -63,7 +67,7 @@ public final class SecretService {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
-    this.writer = writer;
+    this.executor = new WriteExecutor(store, reader, writer, metadata);
     this.metadata = metadata;
     this.names = new SecretNames(store, reader, metadata);
     this.retries = new IdempotencyCache(clock);
@@ -119,7 +123,7 @@ public final class SecretService {
     call.permissions().requireAuthorized(path);
     Result<Found> found = reader.read(call, view -> read(call, view, path, selection, version, false));
     if (found.value().value() != null) {
-      call.reads(found.value().version().number());
+      call.audit().setVersionRead(found.value().version().number());
     }
     return found;
   }
@@ -147,7 +151,7 @@ public final class SecretService {
         found.close();
       }
     });
-    call.reads(typed.value().secret().current());
+    call.audit().setVersionRead(typed.value().secret().current());
     return typed;
   }
 
@@ -159,7 +163,7 @@ public final class SecretService {
     Secret.Version stored = (selection == CURRENT
         ? view.version(tenant, path.path(), number)
         : snapshot.secret(tenant, path.path()).version(selection, Math.max(number, 0)).map(SecretState.Version::stored))
-        .orElseThrow(() -> selection == NEWEST || view.isPast() || store.secrets().find(tenant, path.path()).isPresent()
+        .orElseThrow(() -> selection.describesUnreadableVersions() || view.isPast() || store.secrets().find(tenant, path.path()).isPresent()
             ? NO_VERSION
             : names.noSecret(call, path));
     // Read after the version, so that the attributes are at least as new as those that were written with it.
@@ -229,8 +233,8 @@ public final class SecretService {
 
   /** {@link #write} without check-and-set, for callers that need only the version number. Does not wait for this node to apply it. */
   public Result<Long> put(Call call, TenantPath path, byte[] json) throws Exception {
-    Result<Secret.Version> written = valueWrite(creating(call, path, CURRENT), CURRENT, OptionalLong.empty()).put(json);
-    return new Result<>(written.value().number(), written.position());
+    Committed committed = execute(creating(call, path, CURRENT, new Put(json, OptionalLong.empty())));
+    return new Result<>(writtenVersion(committed).number(), committed.position());
   }
 
   /**
@@ -241,46 +245,78 @@ public final class SecretService {
    */
   public Result<Found> write(Call call, TenantPath path, VersionSelection selection, byte[] json, OptionalLong cas)
       throws Exception {
-    SecretLog log = creating(call, path, selection);
-    return written(log, valueWrite(log, selection, cas).put(json));
+    Request request = creating(call, path, selection, new Put(json, cas));
+    return written(request, writeVersion(request, selection, cas));
   }
 
   /**
    * Writes a new version derived from the selected one.
    *
+   * @param arguments what {@code patch} was built from, by which a retry is recognized
    * @param cas as for {@link #write}
    * @return the new version; or the newest one if it is not readable, in which case nothing is written
    */
-  public Result<Found> patch(Call call, TenantPath path, VersionSelection selection, Patch patch, OptionalLong cas)
-      throws Exception {
-    SecretLog log = confirmed(call, path);
-    if (selection == CURRENT ? store.secrets().find(log.tenant(), path.path()).isEmpty() : log.state().head(NEWEST) == 0) {
-      throw names.noSecret(call, path);
+  public Result<Found> patch(Call call, TenantPath path, VersionSelection selection, Patch patch,
+      RequestDigest arguments, OptionalLong cas) throws Exception {
+    int tenant = existingTenant(call, path).orElseThrow(Tenants::unknown);
+    Request request = request(call, tenant, path, selection, new PatchWrite(patch, arguments.finish(), cas));
+    Committed committed = writeVersion(request, selection, cas);
+    if (committed.accepted() != null) {
+      return written(request, committed);
     }
-    Optional<Result<Secret.Version>> written = valueWrite(log, selection, cas).patch(patch,
-        ValueAccess.mayRead(call, log.state(), store.state()));
-    if (written.isPresent()) {
-      return written(log, written.get());
-    }
-    SecretState secret = log.state();
-    SecretState.Version unreadable = secret.version(selection, 0)
-        .filter(version -> selection == NEWEST && !version.readable())
+    SecretState.Version unreadable = committed.before().version(selection, 0)
+        .filter(version -> selection.describesUnreadableVersions() && !version.readable())
         .orElseThrow(() -> Failure.notFound("the secret has no version to patch; write the secret first"));
-    return new Result<>(new Found(secret.metadata(), unreadable, null), store.state().position());
+    return new Result<>(new Found(committed.before().metadata(), unreadable, null), committed.position());
   }
 
   /** Replaces the attributes, and writes a version if the request has one. Returns the secret as the request left it. */
   public Result<SecretState> writeTyped(Call call, TenantPath path, TypedWrite write) throws Exception {
-    return write.apply(creating(call, path, CURRENT), keys, maxVersions);
+    Request request = creating(call, path, CURRENT, write);
+    Committed committed = execute(request);
+    LogPosition position = awaitApplied(request, committed);
+    return new Result<>(committed.accepted() == null
+        ? committed.before()
+        : metadata.asOf(store.history().asOf(position.sequence()), null).secret(request.tenant(), path.path()),
+        position);
+  }
+
+  private Committed writeVersion(Request request, VersionSelection selection, OptionalLong cas) throws Exception {
+    if (selection.clientsSendRequestIds()) {
+      return execute(request);
+    }
+    byte[] digest = new RequestDigest().addText(request.call().principal()).add(request.tenant()).add(request.digest())
+        .finish();
+    return retries.once(digest, request.call().requestId(), id -> executor.execute(request, id),
+        earlier -> earlier.accepted() == null || isStillValid(request, earlier, cas));
+  }
+
+  /**
+   * After another write or a delete, an identical request may be a new one that wants the old values back. One with check-and-set cannot
+   * be, even if newer versions have displaced the one that it wrote.
+   */
+  private boolean isStillValid(Request request, Committed earlier, OptionalLong cas) throws Exception {
+    awaitApplied(request, earlier);
+    long written = writtenVersion(earlier).number();
+    SecretState secret = metadata.latest().secret(request.tenant(), request.path());
+    return written > secret.metadata().removed()
+        && secret.version(NEWEST, written).map(SecretState.Version::readable).orElse(true)
+        && (cas.isPresent() || written == secret.head(NEWEST));
+  }
+
+  private static Secret.Version writtenVersion(Committed committed) {
+    Outcome.Accepted accepted = Objects.requireNonNull(committed.accepted());
+    return new Secret.Version(accepted.versions().getFirst(), accepted.sequence(), accepted.logTime(), 0, 0);
   }
 
   /** Reports the version as it was written, whatever has happened to it since: after an error, the client would write it again. */
-  private static Result<Found> written(SecretLog log, Result<Secret.Version> written) throws Exception {
-    log.await(written.position().sequence());
-    SecretState secret = log.metadata().latest().settings(log.tenant(), log.path());
-    return new Result<>(new Found(secret.metadata(),
-        new SecretState.Version(written.value(), secret.describe(written.value()).expiry(), false), null),
-        written.position());
+  private Result<Found> written(Request request, Committed committed) throws Exception {
+    LogPosition position = awaitApplied(request, committed);
+    Secret.Version version = writtenVersion(committed);
+    SecretState secret = metadata.latest().settings(request.tenant(), request.path());
+    return new Result<>(
+        new Found(secret.metadata(), new SecretState.Version(version, secret.describe(version).expiry(), false), null),
+        position);
   }
 
   /** The values that were current just before {@code written}, if the caller may read them. The caller closes them. */
@@ -298,27 +334,31 @@ public final class SecretService {
   /** Deletes, undeletes or destroys versions, and returns the version that is current afterwards, 0 for none. */
   public Result<Long> change(Call call, TenantPath path, VersionSelection selection, VersionChange change)
       throws Exception {
-    Optional<SecretLog> log = confirmedIfTenantExists(call, path);
-    if (log.isEmpty() && selection == NEWEST) {
+    Optional<Integer> tenant = existingTenant(call, path);
+    if (tenant.isEmpty() && !selection.requiresSecretToChange()) {
       return new Result<>(0L, store.state().position());
     }
-    if (store.secrets().find(log.orElseThrow(Tenants::unknown).tenant(), path.path()).isEmpty() && selection == CURRENT) {
-      throw names.noSecret(call, path);
-    }
-    LogPosition position = new VersionEdit(log.get(), selection).apply(change);
-    return new Result<>(log.get().state().current(), position);
+    Request request = request(call, tenant.orElseThrow(Tenants::unknown), path, selection, change);
+    LogPosition position = commit(request);
+    return new Result<>(metadata.latest().secret(request.tenant(), path.path()).current(), position);
   }
 
   /** Destroys all versions and deletes the metadata. Version numbers are not reused. */
   public LogPosition remove(Call call, TenantPath path) throws Exception {
-    Optional<SecretLog> log = confirmedIfTenantExists(call, path);
-    return log.isEmpty() ? store.state().position() : new VersionEdit(log.get(), NEWEST).remove();
+    Optional<Integer> tenant = existingTenant(call, path);
+    return tenant.isEmpty()
+        ? store.state().position()
+        : commit(request(call, tenant.get(), path, NEWEST, new Removal()));
   }
 
-  /** Updates a secret's metadata. The secret need not have a version yet. */
-  public LogPosition updateMetadata(Call call, TenantPath path, VersionSelection selection, MetadataUpdate update)
-      throws Exception {
-    return update(creating(call, path, selection), MetadataFields.name(path.path()), update);
+  /**
+   * Updates a secret's metadata. The secret need not have a version yet.
+   *
+   * @param arguments what {@code update} was built from, by which a retry is recognized
+   */
+  public LogPosition updateMetadata(Call call, TenantPath path, VersionSelection selection, MetadataUpdate update,
+      RequestDigest arguments) throws Exception {
+    return commit(creating(call, path, selection, new MetadataWrite(update, arguments.finish(), false)));
   }
 
   /** The secret as this node has it, for the response to a write that the caller has just made. */
@@ -326,63 +366,51 @@ public final class SecretService {
     return metadata.latest().secret(tenants.known(path.tenant()), path.path());
   }
 
-  public LogPosition updateDefaults(Call call, String tenant, MetadataUpdate update) throws Exception {
-    return update(log(call, tenants.existingOrNew(call, tenant), ""), MetadataFields.ALL, update);
-  }
-
-  private LogPosition update(SecretLog log, String name, MetadataUpdate update) throws Exception {
-    reader.confirm(log.call().deadline());
-    while (true) {
-      long sequence = store.metadata().sequence(log.tenant(), name);
-      MetadataFields old = metadata.fields(sequence);
-      MetadataFields next = update.of(old);
-      MetadataRules.validate(old, next);
-      try {
-        return log.commit(List.of(SecretLog.replace(name, sequence, next.at(metadata.now()))));
-      } catch (Failure e) {
-        if (!SecretLog.isConflict(e)) {
-          throw e;
-        }
-      } catch (RefusedException e) {
-        long first = log.firstEntry().filter(_ -> SecretLog.isReused(e)).orElseThrow(() -> e);
-        if (store.metadata().sequence(log.tenant(), name, first) != first
-            || !update.of(metadata.fields(first)).equals(metadata.fields(first))) {
-          throw e;
-        }
-        // An earlier attempt of this request, whose response was lost, has applied the update.
-        return store.state().position();
-      }
-    }
-  }
-
-  private ValueWrite valueWrite(SecretLog log, VersionSelection selection, OptionalLong cas) {
-    return new ValueWrite(log, selection, cas, retries, keys, maxVersions);
+  /** @param arguments as for {@link #updateMetadata} */
+  public LogPosition updateDefaults(Call call, String tenant, MetadataUpdate update, RequestDigest arguments)
+      throws Exception {
+    return commit(request(call, tenants.existingOrNew(call, tenant), new TenantPath(tenant, ""), NEWEST,
+        new MetadataWrite(update, arguments.finish(), true)));
   }
 
   /** For a write that may create the secret and its tenant. */
-  private SecretLog creating(Call call, TenantPath path, VersionSelection selection) throws Exception {
+  private Request creating(Call call, TenantPath path, VersionSelection selection, SecretWrite write) throws Exception {
     call.permissions().requireAuthorized(path);
-    // In a Vault URL, the path follows a slash.
-    String fault = Validation.newSecretPath(selection == NEWEST ? "/" + path.full() : path.full());
-    if (fault != null && confirmedIfTenantExists(call, path).filter(log -> log.state().exists(NEWEST)).isEmpty()) {
+    String fault = Validation.newSecretPath(selection.asSent(path.full()));
+    if (fault != null && existingTenant(call, path)
+        .filter(tenant -> metadata.latest().secret(tenant, path.path()).exists(NEWEST)).isEmpty()) {
       throw Failure.badRequest(fault);
     }
-    return log(call, tenants.existingOrNew(call, path.tenant()), path.path());
+    return request(call, tenants.existingOrNew(call, path.tenant()), path, selection, write);
   }
 
-  private SecretLog confirmed(Call call, TenantPath path) throws Exception {
-    return confirmedIfTenantExists(call, path).orElseThrow(Tenants::unknown);
-  }
-
-  /** For a change that is derived from the secret's state, so that this node must catch up first. */
-  private Optional<SecretLog> confirmedIfTenantExists(Call call, TenantPath path) throws Exception {
+  /** The number of the path's tenant, after this node has caught up. */
+  private Optional<Integer> existingTenant(Call call, TenantPath path) throws Exception {
     call.permissions().requireAuthorized(path);
     reader.confirm(call.deadline());
-    return store.tenants().number(path.tenant()).map(tenant -> log(call, tenant, path.path()));
+    call.permissions().on(store.state());
+    return store.tenants().number(path.tenant());
   }
 
-  private SecretLog log(Call call, int tenant, String path) {
-    return new SecretLog(store, reader, writer, metadata, call, tenant, path);
+  private Request request(Call call, int tenant, TenantPath path, VersionSelection selection, SecretWrite write) {
+    RequestDigest digest = new RequestDigest().addText(path.path());
+    write.addTo(digest);
+    return new Request(call, tenant, path.path(), write, digest.finish(),
+        secret -> new WriteContext(path.path(), selection, secret, maxVersions, keys,
+            version -> SecretValue.read(store, version), () -> names.noSecret(call, path)));
+  }
+
+  private Committed execute(Request request) throws Exception {
+    return executor.execute(request, request.call().requestId());
+  }
+
+  private LogPosition commit(Request request) throws Exception {
+    return awaitApplied(request, execute(request));
+  }
+
+  private LogPosition awaitApplied(Request request, Committed committed) throws Exception {
+    Await.on(store.log().await(committed.position().sequence()), request.call().deadline());
+    return committed.position();
   }
 
   private boolean mayReadNow(Call call, SecretState secret) {

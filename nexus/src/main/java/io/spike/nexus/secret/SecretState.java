@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stored null if no version was ever written, or only {@linkplain MetadataReader.Snapshot#settings the settings} were read
  * @param metadataSequence the sequence of the entry that holds {@code metadata}; 0 if there is none
+ * @param defaultsSequence likewise for {@code defaults}
  * @param defaults the tenant's settings for all its secrets
  * @param time the moment at which expiry is evaluated
  */
 public record SecretState(@Nullable Secret stored, long metadataSequence, MetadataFields metadata,
-    MetadataFields defaults, long time) {
+    long defaultsSequence, MetadataFields defaults, long time) {
 
   /**
    * One version.
@@ -57,6 +58,11 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   public SecretAttributes attributes() {
     return metadata.attributes();
+  }
+
+  /** The same state with expiry evaluated at another time. */
+  SecretState at(long moment) {
+    return new SecretState(stored, metadataSequence, metadata, defaultsSequence, defaults, moment);
   }
 
   /** {@link #time} as an instant. */
@@ -152,15 +158,12 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
   }
 
   private boolean isKnown(VersionSelection selection, Secret.Version version) {
-    return selection == VersionSelection.CURRENT || version.number() > metadata.removed();
+    return selection.includes(version.number(), metadata.removed());
   }
 
   /** The number of the version that {@code selection} selects, even if it has expired; 0 if there is none. */
   public long head(VersionSelection selection) {
-    return stored == null ? 0 : switch (selection) {
-      case CURRENT -> stored.current();
-      case NEWEST -> stored.highest() > metadata.removed() ? stored.highest() : 0;
-    };
+    return stored == null ? 0 : selection.head(stored, metadata.removed());
   }
 
   /** The version that a read without a number returns; 0 if there is none. Expiry does not fall back to an older version. */
@@ -182,8 +185,12 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
 
   /** Whether the secret has versions or metadata. */
   public boolean exists(VersionSelection selection) {
-    return metadata.created() != 0
-        || (stored != null && (selection == VersionSelection.CURRENT || head(selection) != 0));
+    return metadata.created() != 0 || hasVersions(selection);
+  }
+
+  /** Whether it has any version, readable or not. */
+  boolean hasVersions(VersionSelection selection) {
+    return stored != null && selection.includes(stored.highest(), metadata.removed());
   }
 
   /** When the first version was written or, if there is none, the metadata. */

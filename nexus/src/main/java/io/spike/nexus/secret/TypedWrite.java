@@ -6,20 +6,15 @@ import static io.spike.nexus.secret.VersionSelection.NEWEST;
 import io.spike.api.ErrorCode;
 import io.spike.api.SecretAttributes;
 import io.spike.api.SecretType;
+import io.spike.nexus.access.DeniedException;
+import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
-import io.spike.nexus.call.Result;
-import io.spike.nexus.log.RefusedException;
-import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.entry.Header;
-import io.spike.store.log.LogPosition;
+import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.proposal.Mutation;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,101 +28,54 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record TypedWrite(SecretAttributes attributes, byte @Nullable [] json, String revision,
-    @Nullable Instant created, @Nullable Instant updated) {
+    @Nullable Instant created, @Nullable Instant updated) implements SecretWrite {
 
-  /** Returns the secret as this request left it. */
-  Result<SecretState> apply(SecretLog log, KeyNames keys, int standardMaxVersions) throws Exception {
-    SecretState secret = log.confirmedState();
-    while (true) {
-      // Checked after the state was read, so that an earlier attempt cannot be mistaken for another caller's change.
-      Optional<Long> earlier = log.firstEntry();
-      if (earlier.isPresent()) {
-        return retried(log, earlier.get());
-      }
-      validate(log, secret, keys);
-      try {
-        List<Mutation> mutations = mutations(log, secret, standardMaxVersions);
-        LogPosition position = log.commit(mutations);
-        return mutations.isEmpty() ? new Result<>(secret, position) : resultAt(log, position);
-      } catch (Failure | RefusedException e) {
-        if (!SecretLog.isConflict(e) && !log.mayBeRetry(e)) {
-          throw e;
-        }
-      }
-      secret = log.state();
-    }
+  @Override
+  public void addTo(RequestDigest digest) {
+    digest.addText("typed").add(MetadataFields.NONE.withAttributes(attributes).encode()).add(json).addText(revision)
+        .addText(created).addText(updated);
   }
 
-  private void validate(SecretLog log, SecretState secret, KeyNames keys) throws Exception {
-    ValueAccess.requireMayChange(log.call(), secret, attributes, log.store().state());
-    if (!revision.isEmpty() && !revision.equals(secret.revision())) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the secret has changed since it was read; read it again and retry");
-    }
-    if (json != null) {
-      if (revision.isEmpty() && secret.casRequired()) {
-        throw SecretService.CAS_REQUIRED;
-      }
-      keys.requireValid(attributes.type(), json);
-    } else if (attributes.type() == SecretType.KUBERNETES && secret.attributes().type() != SecretType.KUBERNETES) {
-      try (SecretValue current = currentValue(log, secret)) {
-        if (current != null) {
-          keys.requireValid(attributes.type(), current.json());
-        }
-      }
-    }
+  @Override
+  public void authorize(Call call, SecretState secret, LogState state) throws DeniedException {
+    ValueAccess.requireMayChange(call, secret, attributes, state);
   }
 
-  private List<Mutation> mutations(SecretLog log, SecretState secret, int standardMaxVersions) throws Exception {
+  @Override
+  public Plan plan(WriteContext context) throws Failure {
+    validate(context);
+    SecretState secret = context.secret();
     List<Mutation> mutations = new ArrayList<>();
     MetadataFields next = secret.metadata().withAttributes(attributes);
     if (json != null) {
-      mutations.add(Mutation.of(log.path(),
-          secret.writeCommand(OptionalLong.of(secret.head(CURRENT)), standardMaxVersions), json));
+      mutations.add(context.newVersion(json));
       if (!secret.exists(NEWEST) && (created != null || updated != null)) {
         next = next.withOrigin(
             new MetadataFields.Origin(created, updated, secret.stored() == null ? 1 : secret.stored().highest() + 1));
       }
     }
-    boolean changed = !next.equals(secret.metadata());
-    if (changed || json != null) {
-      // Older nodes would keep the attributes, but not enforce them.
-      log.writer().awaitLevel(FeatureLevel.SECRET_ATTRIBUTES, log.call().deadline());
-      // Rewriting unchanged metadata is the log's only way to require that the values get these attributes.
-      mutations.add(log.replace(secret, changed ? next.at(log.metadata().now()) : next));
+    if (!next.equals(secret.metadata())) {
+      mutations.add(context.newMetadata(next.at(secret.time())));
     }
-    return mutations;
+    return new Plan(mutations, true);
   }
 
-  /**
-   * The response to a request whose first attempt committed at {@code first}. The log cannot recognize this retry, because its
-   * preconditions and timestamp would differ.
-   */
-  private Result<SecretState> retried(SecretLog log, long first) throws Exception {
-    log.await(first);
-    Header header = log.store().log().requireEntry(first).header();
-    Result<SecretState> result = resultAt(log, new LogPosition(header.clusterEpoch(), first + header.count() - 1));
-    SecretState secret = result.value();
-    boolean wroteVersion = secret.version(CURRENT, 0).filter(version -> version.stored().sequence() == first)
-        .isPresent() && secret.metadataSequence() == first + 1;
-    // Compare only values that the caller has sent. A patch, which writes no metadata, includes others that it could guess at.
-    try (SecretValue value = wroteVersion ? currentValue(log, secret) : null) {
-      if (secret.attributes().equals(attributes) && (json == null
-          ? secret.metadataSequence() == first
-          : value != null && MessageDigest.isEqual(value.json(), json))) {
-        return result;
+  private void validate(WriteContext context) throws Failure {
+    SecretState secret = context.secret();
+    if (!revision.isEmpty() && !revision.equals(secret.revision())) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, "the secret has changed since it was read; read it again and retry");
+    }
+    if (json != null) {
+      context.requireCasIfMandatory(!revision.isEmpty());
+      context.keys().requireValid(attributes.type(), json);
+    } else if (attributes.type() == SecretType.KUBERNETES && secret.attributes().type() != SecretType.KUBERNETES) {
+      try (SecretValue current = secret.version(CURRENT, 0).flatMap(version -> context.values().apply(version.stored()))
+          .orElse(null)) {
+        if (current != null) {
+          context.keys().requireValid(attributes.type(), current.json());
+        }
       }
     }
-    throw Failure.REQUEST_REUSED;
-  }
-
-  private static Result<SecretState> resultAt(SecretLog log, LogPosition position) {
-    return new Result<>(
-        log.metadata().asOf(log.store().history().asOf(position.sequence()), null).secret(log.tenant(), log.path()),
-        position);
-  }
-
-  private static @Nullable SecretValue currentValue(SecretLog log, SecretState secret) {
-    return secret.version(CURRENT, 0).flatMap(version -> SecretValue.read(log.store(), version.stored())).orElse(null);
   }
 
   /** Omits the values. */

@@ -1,16 +1,23 @@
 package io.spike.nexus.secret;
 
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.secret.SecretState.Version;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.secret.SecretCommand;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /**
- * A request to delete, undelete or destroy versions.
+ * Deletes, undeletes or destroys versions.
  *
  * @param versions their numbers; an empty list means the version that the {@link VersionSelection} selects
  * @param all whether all versions are meant instead
  * @param cas the version that must be current, 0 for none; empty for any
  */
-public record VersionChange(Action action, List<Long> versions, boolean all, OptionalLong cas) {
+public record VersionChange(Action action, List<Long> versions, boolean all, OptionalLong cas) implements SecretWrite {
 
   /** What happens to the versions. */
   public enum Action {
@@ -24,5 +31,53 @@ public record VersionChange(Action action, List<Long> versions, boolean all, Opt
 
   public static VersionChange of(Action action, List<Long> versions) {
     return new VersionChange(action, versions, false, OptionalLong.empty());
+  }
+
+  @Override
+  public void addTo(RequestDigest digest) {
+    digest.addText(action).add(cas).addText(all).add(versions.size());
+    versions.forEach(digest::add);
+  }
+
+  @Override
+  public Plan plan(WriteContext context) throws Failure {
+    SecretState secret = context.secret();
+    VersionSelection selection = context.selection();
+    if (selection.requiresSecretToChange() && !secret.hasVersions(selection)) {
+      throw context.noSecret().get();
+    }
+    context.requireMatch(cas);
+    List<Long> numbers = all ? context.versionsAbove(0) : versions;
+    return new Plan(switch (action) {
+      case DELETE -> selection.toDelete(secret, numbers).map(SecretCommand.DeleteVersions::new).map(context::command)
+          .stream().toList();
+      case DESTROY -> selection.toDestroy(secret, numbers).map(SecretCommand.DestroyVersions::new)
+          .map(context::command).stream().toList();
+      case UNDELETE -> selection.toRenew(secret, numbers).map(renewed -> renew(context, renewed))
+          .orElseGet(() -> List.of(context.command(new SecretCommand.UndeleteVersions(numbers))));
+    }, cas.isPresent());
+  }
+
+  /** Makes the versions readable, with the lifetime of a new one. */
+  private static List<Mutation> renew(WriteContext context, List<Version> renewed) {
+    List<Mutation> mutations = new ArrayList<>();
+    List<Long> deleted = renewed.stream().filter(version -> version.stored().hidden()).map(Version::number).toList();
+    List<Long> expired = renewed.stream().filter(Version::expired).map(Version::number).toList();
+    if (!deleted.isEmpty()) {
+      mutations.add(context.command(new SecretCommand.UndeleteVersions(deleted)));
+    } else if (!expired.isEmpty()) {
+      // Only a command on the secret reaches every watch, so record the expiry as a delete and undo it.
+      mutations.add(context.command(new SecretCommand.DeleteVersions(expired)));
+      mutations.add(context.command(new SecretCommand.UndeleteVersions(expired)));
+    }
+    SecretState secret = context.secret();
+    long lifetime = secret.lifetime();
+    Map<Long, Long> expiries = new TreeMap<>(secret.metadata().expiries());
+    renewed.stream().filter(version -> lifetime != 0 || version.expiry() != 0)
+        .forEach(version -> expiries.put(version.number(), lifetime == 0 ? 0 : secret.time() + lifetime));
+    if (!expiries.equals(secret.metadata().expiries())) {
+      mutations.add(context.newMetadata(secret.metadata().withExpiries(expiries)));
+    }
+    return mutations;
   }
 }

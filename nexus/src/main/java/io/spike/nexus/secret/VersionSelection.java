@@ -1,14 +1,190 @@
 package io.spike.nexus.secret;
 
-/** Which version a request means when it names none, and which one check-and-set compares with. The protocols differ here. */
+import io.spike.nexus.secret.SecretState.Version;
+import io.spike.store.secret.Secret;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The rules in which the two protocols differ. */
 public enum VersionSelection {
 
-  /** SPIKE and the native API: the highest version that is not deleted. Deleting it makes the one before it current. */
-  CURRENT,
+  /**
+   * SPIKE and the native API. A request without a number means the highest version that is not deleted. Version numbers go to the log as
+   * they were sent, so a change without effect still has an entry.
+   */
+  CURRENT {
+    @Override
+    long head(Secret stored, long removed) {
+      return stored.current();
+    }
+
+    @Override
+    boolean includes(long version, long removed) {
+      return true;
+    }
+
+    /** Callers see no current version once it has expired, and so expect 0. */
+    @Override
+    boolean matches(SecretState secret, long cas) {
+      return cas == secret.head(this) || cas == secret.current();
+    }
+
+    /** 0 is the current version or, without one, the highest restorable one. */
+    @Override
+    List<Version> select(SecretState secret, List<Long> numbers) {
+      Set<Long> selected = new HashSet<>(numbers);
+      if (numbers.isEmpty() || selected.contains(0L)) {
+        selected.add(secret.current() != 0
+            ? secret.current()
+            : secret.versions(this).stream().filter(Version::restorable).mapToLong(Version::number).max().orElse(0));
+      }
+      return secret.versions(this).stream().filter(version -> selected.contains(version.number())).toList();
+    }
+
+    @Override
+    Optional<List<Long>> toDelete(SecretState secret, List<Long> numbers) {
+      return Optional.of(numbers);
+    }
+
+    @Override
+    Optional<List<Long>> toDestroy(SecretState secret, List<Long> numbers) {
+      return Optional.of(numbers);
+    }
+
+    @Override
+    Optional<List<Version>> toRenew(SecretState secret, List<Long> numbers) {
+      return Optional.of(select(secret, numbers).stream().filter(Version::restorable).toList())
+          .filter(versions -> secret.mayExpire() && !versions.isEmpty());
+    }
+
+    @Override
+    boolean requiresSecretToChange() {
+      return true;
+    }
+
+    @Override
+    boolean describesUnreadableVersions() {
+      return false;
+    }
+
+    @Override
+    boolean clientsSendRequestIds() {
+      return true;
+    }
+
+    @Override
+    String asSent(String path) {
+      return path;
+    }
+  },
 
   /**
-   * Vault's KV version 2: the highest version, even if it is deleted. A secret with only deleted versions still exists, and an operation on
-   * versions that do not exist succeeds without effect.
+   * Vault's KV version 2. A request without a number means the highest version, even if it is deleted. Deleting the metadata removes all
+   * versions from view. A change without effect succeeds and has no entry.
    */
-  NEWEST
+  NEWEST {
+    @Override
+    long head(Secret stored, long removed) {
+      return stored.highest() > removed ? stored.highest() : 0;
+    }
+
+    @Override
+    boolean includes(long version, long removed) {
+      return version > removed;
+    }
+
+    @Override
+    boolean matches(SecretState secret, long cas) {
+      return cas == secret.head(this);
+    }
+
+    @Override
+    List<Version> select(SecretState secret, List<Long> numbers) {
+      Set<Long> selected = numbers.isEmpty() ? Set.of(secret.head(this)) : Set.copyOf(numbers);
+      return secret.versions(this).stream().filter(version -> selected.contains(version.number())).toList();
+    }
+
+    @Override
+    Optional<List<Long>> toDelete(SecretState secret, List<Long> numbers) {
+      return Optional.of(select(secret, numbers).stream().filter(Version::readable).map(Version::number).toList())
+          .filter(versions -> !versions.isEmpty());
+    }
+
+    /** Includes versions that the secret no longer keeps, because their values may still be stored. */
+    @Override
+    Optional<List<Long>> toDestroy(SecretState secret, List<Long> numbers) {
+      Set<Long> destroyed = secret.versions(this).stream().filter(Version::destroyed).map(Version::number)
+          .collect(Collectors.toSet());
+      return Optional.of(numbers.stream().filter(number -> number > secret.metadata().removed()
+          && number <= secret.head(this) && !destroyed.contains(number)).toList())
+          .filter(versions -> !versions.isEmpty());
+    }
+
+    /** Also restarts the lifetime of a version that is still readable. */
+    @Override
+    Optional<List<Version>> toRenew(SecretState secret, List<Long> numbers) {
+      return Optional.of(select(secret, numbers).stream().filter(version -> !version.destroyed()).toList());
+    }
+
+    @Override
+    boolean requiresSecretToChange() {
+      return false;
+    }
+
+    @Override
+    boolean describesUnreadableVersions() {
+      return true;
+    }
+
+    @Override
+    boolean clientsSendRequestIds() {
+      return false;
+    }
+
+    /** In a Vault URL, the path follows a slash. */
+    @Override
+    String asSent(String path) {
+      return "/" + path;
+    }
+  };
+
+  /**
+   * The version that a request without a number means, even if it has expired; 0 if there is none.
+   *
+   * @param removed the highest version that was deleted together with the metadata
+   */
+  abstract long head(Secret stored, long removed);
+
+  /** Whether the protocol shows this version at all; {@code removed} as in {@link #head}. */
+  abstract boolean includes(long version, long removed);
+
+  /** Whether a check-and-set value allows a write. */
+  abstract boolean matches(SecretState secret, long cas);
+
+  /** The kept versions that a request names, ascending. */
+  abstract List<Version> select(SecretState secret, List<Long> numbers);
+
+  /** The numbers for a delete command; empty if no entry is needed. */
+  abstract Optional<List<Long>> toDelete(SecretState secret, List<Long> numbers);
+
+  /** The numbers for a destroy command; empty if no entry is needed. */
+  abstract Optional<List<Long>> toDestroy(SecretState secret, List<Long> numbers);
+
+  /** The versions that an undelete makes readable with a new lifetime; empty to leave the numbers to the log. */
+  abstract Optional<List<Version>> toRenew(SecretState secret, List<Long> numbers);
+
+  /** Whether deleting, undeleting or destroying versions of a missing secret is an error. */
+  abstract boolean requiresSecretToChange();
+
+  /** Whether the response for a version that cannot be read has that version's metadata. */
+  abstract boolean describesUnreadableVersions();
+
+  /** Otherwise retries are recognized by {@link IdempotencyCache}. */
+  abstract boolean clientsSendRequestIds();
+
+  /** A full path with the characters that precede it in a request. */
+  abstract String asSent(String path);
 }

@@ -77,13 +77,13 @@ final class VisibleNames {
    * Notes that the response includes {@code path}; the access record names the rule that allowed the first such path.
    */
   void tells(String path) {
-    if (call.givenBy().isEmpty()) {
+    if (call.audit().allowedBy().isEmpty()) {
       Permissions permissions = call.permissions();
       permissions.allowing(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
-          .ifPresentOrElse(rule -> call.isGivenBy(rule, ""),
+          .ifPresentOrElse(rule -> call.audit().setAllowedBy(rule, ""),
               () -> permissions.allowing(Operation.SECRET_LIST, path, state)
                   .or(() -> permissions.allowing(Operation.SECRET_METADATA, path, state))
-                  .ifPresent(rule -> call.isGivenBy(rule, TenantPath.parse(path).tenant())));
+                  .ifPresent(rule -> call.audit().setAllowedBy(rule, TenantPath.parse(path).tenant())));
     }
   }
 

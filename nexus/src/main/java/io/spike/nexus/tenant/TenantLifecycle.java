@@ -174,7 +174,7 @@ public final class TenantLifecycle {
   private Result<TenantView> written(Call call, String name, List<Mutation> mutations) throws Exception {
     Outcome.Accepted accepted = writer.write(call.requestId(), mutations, call.deadline(),
         view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
-    call.isDoneByEntry();
+    call.audit().setRecordedByEntry();
     long last = accepted.sequence() + mutations.size() - 1;
     Await.on(store.log().await(last), call.deadline());
     return new Result<>(view(store.state(), name), new LogPosition(accepted.clusterEpoch(), last));

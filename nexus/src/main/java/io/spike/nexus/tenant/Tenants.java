@@ -64,6 +64,8 @@ public final class Tenants {
     if (number.isPresent() || !autoCreate) {
       return number.isPresent() ? number.get() : existing(call, name);
     }
+    // This node may not know yet that the caller's token was revoked.
+    reader.confirm(call.deadline());
     Await.on(store.log().await(create(call, name)), call.deadline());
     return known(name);
   }

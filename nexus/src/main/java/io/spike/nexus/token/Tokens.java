@@ -16,11 +16,13 @@ import io.spike.store.EventStore;
 import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.UnopenableException;
+import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.TokenExpiry;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
+import io.spike.store.proposal.Revision;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -178,33 +180,44 @@ public final class Tokens {
 
   /** The credential of a token that this cluster issued, valid or not. */
   public Optional<Credential> credential(String text) {
-    return read(text).map(token -> {
-      StoredExpiry expiry = new StoredExpiry(hash(text));
-      return new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
-          () -> whyInvalid(token, expiry.get()));
-    });
+    return read(text).map(token -> new Credential(token.id(), Credential.Method.TOKEN, token.tenant(), token.login(),
+        new TokenValidity(token, TokenExpiry.name(hash(text)))));
   }
 
   /** A request checks its token several times, but only a new log entry can renew or revoke it. Thread-safe. */
-  private final class StoredExpiry {
-    private final String hash;
+  private final class TokenValidity implements Credential.Validity {
+
+    private final Token token;
+    private final String name;
     private volatile @Nullable Lookup last;
 
-    private record Lookup(LogState state, Optional<Long> until) {}
+    private record Lookup(LogState state, long sequence, Optional<Long> until) {}
 
-    StoredExpiry(String hash) {
-      this.hash = hash;
+    TokenValidity(Token token, String name) {
+      this.token = token;
+      this.name = name;
+    }
+
+    @Override
+    public Optional<String> whyInvalid() throws TenantClosedException {
+      return Tokens.this.whyInvalid(token, lookUp().until);
+    }
+
+    @Override
+    public Optional<Revision> revision() {
+      return Optional.of(store.requests().revision(SYSTEM, Subject.NOTE, name, lookUp().sequence));
     }
 
     @SuppressWarnings("ReferenceEquality") // every applied entry publishes a new state
-    Optional<Long> get() {
+    private Lookup lookUp() {
       LogState state = store.state();
       Lookup lookup = last;
       if (lookup == null || lookup.state != state) {
-        lookup = new Lookup(state, until(hash));
+        Optional<StoredMetadata.Note> stored = store.metadata().find(SYSTEM, name);
+        lookup = new Lookup(state, stored.map(StoredMetadata.Note::sequence).orElse(0L), stored.map(Tokens::until));
         last = lookup;
       }
-      return lookup.until;
+      return lookup;
     }
   }
 

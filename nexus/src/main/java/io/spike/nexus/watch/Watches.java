@@ -112,7 +112,7 @@ public final class Watches implements AutoCloseable {
 
   /** Returns once this node knows every permission granted earlier through any node. */
   void confirm() throws Exception {
-    reader.confirm(Call.deadlineFromNow());
+    reader.confirmNow(Call.deadlineFromNow());
   }
 
   /** Waits up to {@code nanos} for entries after {@code sequence}; returns false if the node is stopping. */

@@ -19,6 +19,7 @@ import io.spike.api.wire.ValuesJson;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
+import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
@@ -85,11 +86,18 @@ public final class SecretEditRoutes {
   private Result<WriteSecretAnswer> write(Call call, WriteSecretRequest request) throws Exception {
     TenantPath place = TenantPath.parse(request.path());
     Result<SecretService.Found> written = request.patch()
-        ? secrets.patch(call, place, VersionSelection.CURRENT, json -> patched(json, request), request.cas())
+        ? secrets.patch(call, place, VersionSelection.CURRENT, json -> patched(json, request), arguments(request),
+            request.cas())
         : whole(call, place, ValuesJson.encode(request.values()), request.cas());
     SecretValues now = request.values();
     return response(call, place, written, request.patch() ? null : now == null ? Set.of() : now.names(),
         request.removedKeys());
+  }
+
+  private static RequestDigest arguments(WriteSecretRequest patch) {
+    RequestDigest digest = new RequestDigest().addText("keys").addAndWipe(ValuesJson.encode(patch.values()));
+    patch.removedKeys().forEach(digest::addText);
+    return digest;
   }
 
   private Result<WriteSecretAnswer> writeJson(Call call, WriteJsonRequest request) throws Exception {
@@ -100,7 +108,8 @@ public final class SecretEditRoutes {
       return response(call, place, whole(call, place, data.bytes(), request.cas()), members.keySet(), List.of());
     }
     Result<SecretService.Found> written = secrets.patch(call, place, VersionSelection.CURRENT,
-        json -> limited(RawJson.of(json).patched(data)), request.cas());
+        json -> limited(RawJson.of(json).patched(data)), new RequestDigest().addText("merge").addAndWipe(data.bytes()),
+        request.cas());
     return response(call, place, written, null,
         members.entrySet().stream().filter(member -> member.getValue().isNull()).map(Map.Entry::getKey).toList());
   }

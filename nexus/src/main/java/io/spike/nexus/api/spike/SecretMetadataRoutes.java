@@ -11,6 +11,7 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.secret.MetadataRules;
+import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Native routes that read and update a secret's own metadata. */
@@ -85,8 +87,16 @@ public final class SecretMetadataRoutes {
       request.removedCustomMetadata().forEach(custom::remove);
       custom.putAll(request.customMetadata());
       return next.withCustomMetadata(custom);
-    });
+    }, arguments(request));
     return new Result<>(new WriteMetadataResponse(warnings(request, secrets.latest(path)), null), position);
+  }
+
+  private static RequestDigest arguments(WriteMetadataRequest request) {
+    RequestDigest digest = new RequestDigest().addText(request.maxVersions()).addText(request.casRequired())
+        .addText(request.deleteVersionAfter()).add(request.customMetadata().size());
+    new TreeMap<>(request.customMetadata()).forEach((key, value) -> digest.addText(key).addText(value));
+    request.removedCustomMetadata().forEach(digest::addText);
+    return digest;
   }
 
   private static long lifetime(String text) throws Failure {

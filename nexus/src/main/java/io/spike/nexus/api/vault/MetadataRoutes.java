@@ -10,6 +10,7 @@ import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.secret.MetadataRules;
 import io.spike.nexus.secret.MetadataUpdate;
+import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretDescription;
 import io.spike.nexus.secret.SecretNames;
 import io.spike.nexus.secret.SecretService;
@@ -113,7 +114,13 @@ final class MetadataRoutes {
       asked.warn(MANDATED);
     }
     MetadataRules.credentialWarning(change.of(MetadataFields.NONE).customMetadata().keySet()).ifPresent(asked::warn);
-    return Envelope.done(call, asked, secrets.updateMetadata(call, asked.place(), VersionSelection.NEWEST, change));
+    return Envelope.done(call, asked, secrets.updateMetadata(call, asked.place(), VersionSelection.NEWEST, change, arguments(asked)));
+  }
+
+  private static RequestDigest arguments(VaultRequest request) {
+    RequestDigest digest = new RequestDigest().addText(request.in().method());
+    request.fields().forEach((name, value) -> digest.addText(name).add(value.bytes()));
+    return digest;
   }
 
   /** Converts the request's fields to a metadata change. In a patch, null resets a field to its default. */
@@ -209,7 +216,7 @@ final class MetadataRoutes {
       MetadataFields next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
       return length.isPresent() ? next.withLifetime(now, Math.max(length.getAsLong(), NEVER)) : next;
-    }));
+    }, arguments(asked)));
   }
 
   private HttpResponse list(Call call, VaultRequest asked, boolean deep) throws Exception {

@@ -13,6 +13,7 @@ import io.spike.nexus.call.Result;
 import io.spike.nexus.http.HttpResponse;
 import io.spike.nexus.http.Route;
 import io.spike.nexus.log.Clocks;
+import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.SecretService;
 import io.spike.nexus.secret.SecretState;
 import io.spike.nexus.secret.VersionChange;
@@ -211,7 +212,7 @@ final class SecretRoutes {
         throw VaultFailures.TOO_LARGE;
       }
       return json;
-    }, cas(asked));
+    }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), cas(asked));
     SecretService.Found now = made.value();
     return !now.version().readable()
         ? Envelope.data(404, call, asked, made.position(),

@@ -1,0 +1,66 @@
+package io.spike.nexus.call;
+
+/** What a service reports about a call for its access record. Not thread-safe. */
+public final class AuditDetails {
+
+  private boolean namesDecrypted;
+  private boolean recordedByEntry;
+  private long version;
+  private String rule = "";
+  private String tenant = "";
+
+  /** Marks the call as decrypting names in the log, so that it needs an access record. */
+  public void setNamesDecrypted() {
+    namesDecrypted = true;
+  }
+
+  public boolean hasDecryptedNames() {
+    return namesDecrypted;
+  }
+
+  /** Marks the call as recorded by its own log entry, so that it needs no access record. */
+  public void setRecordedByEntry() {
+    recordedByEntry = true;
+  }
+
+  public boolean isRecordedByEntry() {
+    return recordedByEntry;
+  }
+
+  public void setVersionRead(long number) {
+    version = number;
+  }
+
+  /** The version whose values the response contains; 0 for none. */
+  public long versionRead() {
+    return version;
+  }
+
+  /**
+   * For a call open to anyone, records the role or policy that allowed a result. Only the first is kept.
+   *
+   * @param resultTenant the name of the result's tenant; empty for the system tenant
+   */
+  public void setAllowedBy(String roleOrPolicy, String resultTenant) {
+    if (rule.isEmpty()) {
+      rule = roleOrPolicy;
+      tenant = resultTenant;
+    }
+  }
+
+  /** For a read that starts again because permissions changed. */
+  public void clearAllowedBy() {
+    rule = "";
+    tenant = "";
+  }
+
+  /** The role or policy that allowed a result; empty if the rule that allowed the call applies. */
+  public String allowedBy() {
+    return rule;
+  }
+
+  /** The tenant that the result belongs to; empty for the system tenant or if {@link #allowedBy} is empty. */
+  public String resultTenant() {
+    return tenant;
+  }
+}

@@ -1,0 +1,33 @@
+package io.spike.nexus.log;
+
+import java.util.function.Supplier;
+
+/**
+ * Remembers that a request has caught up with the quorum. One round after its arrival makes the whole request linearizable, so
+ * authentication, routing and the service share it. Background tasks and streamed responses run outside any scope.
+ */
+public final class RequestScope {
+
+  private static final ScopedValue<RequestScope> CURRENT = ScopedValue.newInstance();
+
+  private boolean caughtUp;
+
+  private RequestScope() {}
+
+  /** Handles one request on the calling thread. */
+  public static <T> T run(Supplier<T> handling) {
+    return ScopedValue.where(CURRENT, new RequestScope()).call(handling::get);
+  }
+
+  static boolean hasCaughtUp() {
+    return CURRENT.isBound() && CURRENT.get().caughtUp;
+  }
+
+  /** Returns false outside a request. */
+  static boolean markCaughtUp() {
+    if (CURRENT.isBound()) {
+      CURRENT.get().caughtUp = true;
+    }
+    return CURRENT.isBound();
+  }
+}

@@ -1,0 +1,133 @@
+package io.spike.nexus.secret;
+
+import static io.spike.nexus.secret.VersionSelection.CURRENT;
+
+import io.spike.api.Reason;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.secret.WriteExecutor.Request;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.metadata.MetadataCommand;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.RecordedRequest;
+import io.spike.store.secret.Secret;
+import io.spike.store.secret.SecretCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Everything that secret writes need only in a cluster below {@link FeatureLevel#PRECONDITIONS}. There, commands carry their own
+ * expectations, and the fingerprint covers the first mutation instead of the request. Proposals have the form that older nodes give them,
+ * so that a retry is recognized by a node of any version.
+ */
+final class MixedVersionWrites {
+
+  private final EventStore store;
+  private final Writer writer;
+  private final MetadataReader metadata;
+
+  MixedVersionWrites(EventStore store, Writer writer, MetadataReader metadata) {
+    this.store = store;
+    this.writer = writer;
+    this.metadata = metadata;
+  }
+
+  boolean isActive() {
+    return isBelow(FeatureLevel.PRECONDITIONS);
+  }
+
+  private boolean isBelow(int level) {
+    return store.state().initialized().featureLevel() < level;
+  }
+
+  /** The log cannot check yet that a token was not revoked. */
+  boolean requiresCatchUp(Call call) {
+    return isActive() && call.principal().credential().validity().revision().isPresent();
+  }
+
+  List<Mutation> mutations(Request request, SecretState secret, Plan plan) throws Exception {
+    WriteContext context = request.context().apply(secret);
+    List<Mutation> mutations = new ArrayList<>(plan.mutations());
+    mutations.set(0, firstMutation(request, context, plan));
+    boolean isTyped = request.write() instanceof TypedWrite;
+    // Rewriting unchanged metadata is the only way to require that it is still the same. A typed write's values must get its
+    // attributes, and an undelete can renew an expired version by changing only the metadata.
+    boolean replacesExpired = plan.dependsOnVersions() && context.selection() == CURRENT
+        && secret.current() != secret.head(CURRENT);
+    if ((isTyped || replacesExpired) && !writesMetadata(mutations)) {
+      mutations.add(context.newMetadata(secret.metadata()));
+    }
+    if (isTyped) {
+      // Older nodes would keep the attributes, but not enforce them.
+      writer.awaitLevel(FeatureLevel.SECRET_ATTRIBUTES, request.call().deadline());
+    }
+    if (isBelow(FeatureLevel.EXPECTATIONS)
+        && (writesMetadata(mutations) || (plan.dependsOnVersions() && context.selection() != CURRENT))) {
+      throw Failure.notReady(Reason.LAGGING, "some nodes run a version that does not support secret metadata or write "
+          + "preconditions; finish the upgrade");
+    }
+    return mutations;
+  }
+
+  private static boolean writesMetadata(List<Mutation> mutations) {
+    return mutations.getLast().command() instanceof MetadataCommand;
+  }
+
+  private Mutation firstMutation(Request request, WriteContext context, Plan plan) {
+    Mutation first = plan.mutations().getFirst();
+    if (!plan.dependsOnVersions() || !(first.command() instanceof SecretCommand command)) {
+      return first;
+    }
+    SecretCommand conditional = expectingVersions(command, context.selection(), context.secret());
+    // A patch's fingerprint covers values that it did not send, so a recognized retry would confirm a guess at them.
+    return request.write() instanceof PatchWrite && !ValueAccess.mayRead(request.call(), context.secret(), store.state())
+        ? Mutation.unrepeatable(first.path(), conditional, first.content())
+        : Mutation.of(first.path(), conditional, first.content());
+  }
+
+  private static SecretCommand expectingVersions(SecretCommand command, VersionSelection selection, SecretState secret) {
+    long current = secret.head(CURRENT);
+    if (selection == CURRENT) {
+      return command instanceof SecretCommand.WriteSecret write
+          ? new SecretCommand.WriteSecret(OptionalLong.of(current), write.maxVersions())
+          : new SecretCommand.IfCurrent(current, command);
+    }
+    Secret stored = secret.stored();
+    long highest = stored == null ? 0 : stored.highest();
+    SecretCommand ifNewest = new SecretCommand.IfNewest(highest, command);
+    // The newest version stays the newest when it is deleted, destroyed or removed, so check that it is still current too.
+    return highest != 0 && highest == current ? new SecretCommand.IfCurrent(highest, ifNewest) : ifNewest;
+  }
+
+  /** Whether the request repeats one that committed in this form. That can be shortly before the feature level rose. */
+  boolean isRetry(Request request, RecordedRequest earlier) throws Exception {
+    long first = earlier.outcome().sequence();
+    SecretState before = metadata.asOf(store.history().asOf(first - 1), null).secret(request.tenant(), request.path())
+        .at(earlier.outcome().logTime());
+    WriteContext context = request.context().apply(before);
+    try (Plan plan = request.write().plan(context)) {
+      if (plan.mutations().isEmpty()) {
+        return false;
+      }
+      Mutation mutation = firstMutation(request, context, plan);
+      return earlier.beganWith(mutation) || (store.metadata().sequence(request.tenant(), mutation.path(), first) == first
+          && mutation.command() instanceof MetadataCommand && isApplied(request.write(), metadata.fields(first)));
+    } catch (Failure _) {
+      // The earlier request succeeded in this state, so it was a different one.
+      return false;
+    }
+  }
+
+  /** A metadata record has a timestamp, so its fingerprint cannot be reproduced. */
+  private static boolean isApplied(SecretWrite write, MetadataFields written) throws Failure {
+    return switch (write) {
+      case MetadataWrite update -> update.update().of(written).equals(written);
+      case TypedWrite typed -> written.attributes().equals(typed.attributes());
+      default -> false;
+    };
+  }
+}

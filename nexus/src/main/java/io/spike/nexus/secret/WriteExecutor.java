@@ -1,0 +1,169 @@
+package io.spike.nexus.secret;
+
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.log.Await;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.RefusedException;
+import io.spike.nexus.log.Writer;
+import io.spike.store.EventStore;
+import io.spike.store.entry.Subject;
+import io.spike.store.log.LogPosition;
+import io.spike.store.metadata.MetadataFields;
+import io.spike.store.proposal.Mutation;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.RecordedRequest;
+import io.spike.store.proposal.Refusal;
+import io.spike.store.proposal.Revision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Plans a {@link SecretWrite} on this node's state and submits it with the revisions that it was derived from. If the log has newer ones,
+ * the write is planned again. A retry of a committed request gets the recorded outcome. Thread-safe.
+ */
+final class WriteExecutor {
+
+  private final EventStore store;
+  private final Reader reader;
+  private final Writer writer;
+  private final MetadataReader metadata;
+  private final MixedVersionWrites mixedVersions;
+
+  /**
+   * One request.
+   *
+   * @param path the secret's path inside the tenant; empty for the tenant's defaults
+   * @param digest identifies the request, apart from its caller and ID
+   * @param context builds the input for planning
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Request(Call call, int tenant, String path, SecretWrite write, byte[] digest,
+      Function<SecretState, WriteContext> context) {}
+
+  /**
+   * The result of a request, which this node may not have applied yet.
+   *
+   * @param before the state on which it was last examined
+   * @param accepted null if it changed nothing
+   */
+  record Committed(SecretState before, Outcome.@Nullable Accepted accepted, LogPosition position) {
+
+    Committed(SecretState before, Outcome.Accepted accepted) {
+      this(before, accepted,
+          new LogPosition(accepted.clusterEpoch(), accepted.sequence() + accepted.versions().size() - 1));
+    }
+  }
+
+  WriteExecutor(EventStore store, Reader reader, Writer writer, MetadataReader metadata) {
+    this.store = store;
+    this.reader = reader;
+    this.writer = writer;
+    this.metadata = metadata;
+    this.mixedVersions = new MixedVersionWrites(store, writer, metadata);
+  }
+
+  Committed execute(Request request, String requestId) throws Exception {
+    Call call = request.call();
+    boolean caughtUp = !request.write().isOptimistic() || mixedVersions.requiresCatchUp(call);
+    if (caughtUp) {
+      catchUp(call);
+    }
+    while (true) {
+      SecretState secret = request.write().readsVersions()
+          ? metadata.latest().secret(request.tenant(), request.path())
+          : metadata.latest().settings(request.tenant(), request.path());
+      // After the state was read, so that an earlier attempt cannot be mistaken for another caller's change. An optimistic
+      // attempt skips the lookup, which the log repeats anyway.
+      Optional<Outcome.Accepted> earlier = caughtUp ? recordedOutcome(request, requestId) : Optional.empty();
+      if (earlier.isPresent()) {
+        call.audit().setRecordedByEntry();
+        return new Committed(secret, earlier.get());
+      }
+      request.write().authorize(call, secret, store.state());
+      Plan plan;
+      try {
+        plan = request.write().plan(request.context().apply(secret));
+      } catch (Failure e) {
+        if (caughtUp) {
+          throw e;
+        }
+        catchUp(call);
+        caughtUp = true;
+        continue;
+      }
+      try (plan) {
+        return plan.mutations().isEmpty()
+            ? new Committed(secret, null, store.state().position())
+            : new Committed(secret, submit(request, requestId, secret, plan));
+      } catch (RefusedException e) {
+        if (!isConflict(e.refusal())) {
+          throw e;
+        }
+        // The refusal was decided after this request arrived, so it serves as a quorum round.
+        Await.on(store.log().await(e.sequence()), call.deadline());
+        call.permissions().on(store.state());
+        caughtUp = true;
+        if (e.refusal() instanceof Refusal.RequestReused && recordedOutcome(request, requestId).isEmpty()) {
+          // The log remembers the ID, but no longer its fingerprint.
+          throw Failure.REQUEST_REUSED;
+        }
+      }
+    }
+  }
+
+  private static boolean isConflict(Refusal refusal) {
+    return refusal instanceof Refusal.StaleRevision || refusal instanceof Refusal.VersionConflict
+        || refusal instanceof Refusal.RequestReused;
+  }
+
+  /** Authorizes again, so that a caller whose access has ended learns nothing from the newer state. */
+  private void catchUp(Call call) throws Exception {
+    reader.confirm(call.deadline());
+    call.permissions().on(store.state());
+  }
+
+  /** Throws if the ID belongs to a different request. */
+  private Optional<Outcome.Accepted> recordedOutcome(Request request, String requestId) throws Exception {
+    Optional<RecordedRequest> earlier = store.requests().find(request.tenant(), request.call().principal().toString(),
+        requestId);
+    if (earlier.isEmpty()) {
+      return Optional.empty();
+    }
+    Await.on(store.log().await(earlier.get().outcome().sequence()), request.call().deadline());
+    if (!earlier.get().hasDigest(request.digest()) && !mixedVersions.isRetry(request, earlier.get())) {
+      throw Failure.REQUEST_REUSED;
+    }
+    return Optional.of(earlier.get().outcome());
+  }
+
+  private Outcome.Accepted submit(Request request, String requestId, SecretState secret, Plan plan) throws Exception {
+    Call call = request.call();
+    List<Mutation> mutations = mixedVersions.isActive()
+        ? mixedVersions.mutations(request, secret, plan)
+        : withPrecondition(request, secret, plan);
+    return writer.write(call, requestId, mutations,
+        view -> new Writer.Authorized(request.tenant(), call.permissions().on(view)));
+  }
+
+  private List<Mutation> withPrecondition(Request request, SecretState secret, Plan plan) {
+    int tenant = request.tenant();
+    List<Revision> revisions = new ArrayList<>();
+    revisions.add(store.requests().revision(tenant, Subject.NOTE, MetadataFields.ALL, secret.defaultsSequence()));
+    revisions.add(store.requests().revision(tenant, Subject.NOTE, MetadataFields.name(request.path()),
+        secret.metadataSequence()));
+    if (plan.dependsOnVersions()) {
+      revisions.add(store.requests().revision(tenant, Subject.SECRET, request.path(),
+          secret.stored() == null ? 0 : secret.stored().last()));
+    }
+    // Read before the writer validates the token, so that a revocation that this node has not seen refuses the proposal.
+    request.call().principal().credential().validity().revision().ifPresent(revisions::add);
+    List<Mutation> mutations = new ArrayList<>(plan.mutations());
+    Mutation first = mutations.getFirst();
+    mutations.set(0, new Mutation.Planned(first.path(), first.command(), first.content(), request.digest(), revisions));
+    return mutations;
+  }
+}

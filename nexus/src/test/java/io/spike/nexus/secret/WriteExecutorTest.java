@@ -1,0 +1,291 @@
+package io.spike.nexus.secret;
+
+import static io.spike.nexus.secret.VersionSelection.CURRENT;
+import static io.spike.nexus.secret.VersionSelection.NEWEST;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.spike.api.SecretAttributes;
+import io.spike.api.SecretType;
+import io.spike.api.wire.ValuesJson;
+import io.spike.identity.Roles;
+import io.spike.identity.SpiffeId;
+import io.spike.nexus.access.Access;
+import io.spike.nexus.access.Authorizer;
+import io.spike.nexus.access.Credential;
+import io.spike.nexus.access.DeniedException;
+import io.spike.nexus.access.Operation;
+import io.spike.nexus.access.Permissions;
+import io.spike.nexus.call.Call;
+import io.spike.nexus.call.Failure;
+import io.spike.nexus.call.ReadMode;
+import io.spike.nexus.issuer.IssuerRegistry;
+import io.spike.nexus.log.Clocks;
+import io.spike.nexus.log.Reader;
+import io.spike.nexus.log.Writer;
+import io.spike.nexus.secret.VersionChange.Action;
+import io.spike.nexus.tenant.Tenants;
+import io.spike.nexus.token.Token;
+import io.spike.nexus.token.Tokens;
+import io.spike.store.EventStore;
+import io.spike.store.cluster.ClusterProposals;
+import io.spike.store.cluster.FeatureLevel;
+import io.spike.store.crypto.Crypto;
+import io.spike.store.crypto.RootKey;
+import io.spike.store.crypto.SecretBytes;
+import io.spike.store.log.BatchFrame;
+import io.spike.store.log.Replica.RaftPosition;
+import io.spike.store.proposal.Caller;
+import io.spike.store.secret.Secret;
+import io.spike.store.tenant.TenantPath;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Writes on a real store without Raft, with and without preconditions. A change that commits between planning and apply is what a lagging
+ * follower sees.
+ */
+class WriteExecutorTest {
+
+  private static final int OLD_LEVEL = FeatureLevel.PRECONDITIONS - 1;
+  private static final SpiffeId SUPERUSER = SpiffeId.parse("spiffe://spike.ist/spike/pilot/role/superuser");
+  private static final Caller NODE = new Caller("spiffe://spike.ist/spike/nexus", "", "");
+  private static final TenantPath PATH = TenantPath.parse("db");
+  private static final OptionalLong ANY = OptionalLong.empty();
+
+  private interface Step {
+    void run() throws Exception;
+  }
+
+  /** A write whose arguments depend on {@code variant}. */
+  private interface Write {
+    void run(Call call, TenantPath path, int variant) throws Exception;
+  }
+
+  private EventStore store;
+  private Authorizer authorizer;
+  private SecretService secrets;
+  private Tokens tokens;
+  private long raftIndex;
+  private int submissions;
+  private Step beforeNextApply = () -> {};
+  private Step beforeNextQuorumRound = () -> {};
+
+  @BeforeEach
+  void open(@TempDir Path directory) throws IOException {
+    store = EventStore.open(directory);
+    byte[] root = Crypto.random(32);
+    try (RootKey key = new RootKey(SecretBytes.copyOf(root), Crypto.random(16), 1)) {
+      apply(ClusterProposals.initialize(key, 1, List.of(Crypto.random(32)), Crypto.random(32), NODE));
+    }
+    assertThat(store.unsealing().unseal(SecretBytes.copyOf(root))).isTrue();
+    apply(store.control().distributed(NODE, 1));
+    Reader reader = new Reader(store, _ -> {
+      Step step = beforeNextQuorumRound;
+      beforeNextQuorumRound = () -> {};
+      run(step);
+      return CompletableFuture.completedFuture(null);
+    }, Instant::now);
+    Writer writer = new Writer(store, (proposal, _) -> {
+      Step step = beforeNextApply;
+      beforeNextApply = () -> {};
+      run(step);
+      submissions++;
+      return CompletableFuture.completedFuture(apply(proposal));
+    }, Instant::now);
+    Roles roles = Roles.from(Map.of());
+    authorizer = new Authorizer(roles, store.policies()::allowing, store.tenants()::number);
+    secrets = new SecretService(store, new Tenants(store, reader, writer, true), reader, writer,
+        new MetadataReader(store, Instant::now), Instant::now, ValuesJson::names, 10, _ -> Optional.empty());
+    tokens = new Tokens(store, reader, writer, new IssuerRegistry(store, roles, Instant::now), Instant::now,
+        Duration.ofHours(1));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private static void run(Step step) {
+    try {
+      step.run();
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private byte[] apply(byte[] proposal) {
+    try {
+      return BatchFrame.outcomes(store.replica().apply(new RaftPosition(1, raftIndex++),
+          BatchFrame.encode(Clocks.nanos(Instant.now()), List.of(proposal)))).getFirst();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void raiseLevelTo(int level) {
+    for (int next = store.state().initialized().featureLevel(); next < level; next++) {
+      apply(store.control().featureLevel(NODE));
+    }
+    assertThat(store.state().initialized().featureLevel()).isEqualTo(level);
+  }
+
+  private Call call(Credential credential, TenantPath path, String requestId) {
+    Access access = new Access(authorizer.principal(credential), Operation.SECRET_PUT, path.full());
+    return new Call(new Permissions(authorizer, access, ""), requestId, ReadMode.DEFAULT, Call.deadlineFromNow());
+  }
+
+  private Call call(TenantPath path) {
+    return call(Credential.certificate(SUPERUSER), path, UUID.randomUUID().toString());
+  }
+
+  private static byte[] json(Object value) {
+    return ("{\"v\":\"" + value + "\"}").getBytes(UTF_8);
+  }
+
+  private long put(TenantPath path) throws Exception {
+    return secrets.put(call(path), path, json("other")).value();
+  }
+
+  private void updateMetadata(MetadataUpdate update) throws Exception {
+    secrets.updateMetadata(call(PATH), PATH, CURRENT, update, new RequestDigest());
+  }
+
+  private List<Long> versions() {
+    return store.secrets().find(0, PATH.path()).stream().flatMap(secret -> secret.versions().stream())
+        .map(Secret.Version::number).toList();
+  }
+
+  /** Each runs on a secret whose version 1 is deleted and whose version 2 is current. */
+  private Map<String, Write> writes() {
+    Map<String, Write> writes = new LinkedHashMap<>();
+    writes.put("put", (call, path, variant) -> secrets.put(call, path, json(variant)));
+    writes.put("cas", (call, path, variant) -> secrets.write(call, path, CURRENT, json(variant), OptionalLong.of(2)));
+    writes.put("kv-cas", (call, path, variant) -> secrets.write(call, path, NEWEST, json(variant), OptionalLong.of(2)));
+    writes.put("patch", (call, path, variant) -> secrets.patch(call, path, CURRENT,
+        old -> json(old.length + "-" + variant), new RequestDigest().add(variant), ANY));
+    writes.put("delete-all", (call, path, variant) -> secrets.change(call, path, CURRENT,
+        new VersionChange(Action.DELETE, List.of(), variant == 0, ANY)));
+    writes.put("undelete", (call, path, variant) -> secrets.change(call, path, CURRENT,
+        VersionChange.of(Action.UNDELETE, List.of(1L + variant))));
+    writes.put("metadata", (call, path, variant) -> secrets.updateMetadata(call, path, CURRENT,
+        old -> old.withMaxVersions(7 + variant), new RequestDigest().add(variant)));
+    writes.put("typed", (call, path, variant) -> secrets.writeTyped(call, path,
+        new TypedWrite(SecretAttributes.NONE, json(variant), "", null, null)));
+    writes.put("attributes", (call, path, variant) -> secrets.writeTyped(call, path,
+        new TypedWrite(new SecretAttributes(SecretType.RAW, "", Map.of("variant", "v" + variant), Map.of(), null, null), null, "", null, null)));
+    return writes;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 4", "4, 5", "5, 5"})
+  void retryCommitsOnceAndReusedIdIsRejected(int firstLevel, int retryLevel) throws Exception {
+    raiseLevelTo(firstLevel);
+    Credential caller = Credential.certificate(SUPERUSER);
+    for (Map.Entry<String, Write> write : writes().entrySet()) {
+      TenantPath path = TenantPath.parse(write.getKey());
+      put(path);
+      put(path);
+      secrets.change(call(path), path, CURRENT, VersionChange.of(Action.DELETE, List.of(1L)));
+      write.getValue().run(call(caller, path, write.getKey()), path, 0);
+      if (!write.getKey().equals("kv-cas")) {
+        put(path);
+      }
+    }
+    raiseLevelTo(retryLevel);
+    long sequence = store.state().sequence();
+    for (Map.Entry<String, Write> write : writes().entrySet()) {
+      TenantPath path = TenantPath.parse(write.getKey());
+      write.getValue().run(call(caller, path, write.getKey()), path, 0);
+      assertThatThrownBy(() -> write.getValue().run(call(caller, path, write.getKey()), path, 1), write.getKey())
+          .as(write.getKey()).isSameAs(Failure.REQUEST_REUSED);
+      assertThat(store.state().sequence()).as(write.getKey()).isEqualTo(sequence);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
+  void concurrentPutFailsCasAndReplansPatch(int level) throws Exception {
+    raiseLevelTo(level);
+    for (VersionSelection selection : VersionSelection.values()) {
+      long seen = put(PATH);
+      beforeNextApply = () -> put(PATH);
+      assertThatThrownBy(() -> secrets.write(call(PATH), PATH, selection, json("late"), OptionalLong.of(seen)))
+          .isInstanceOfSatisfying(Failure.class, e -> assertThat(e.currentVersion()).hasValue(seen + 1));
+
+      beforeNextApply = () -> secrets.put(call(PATH), PATH, json("newer"));
+      secrets.patch(call(PATH), PATH, selection, byte[]::clone, new RequestDigest(), ANY);
+      try (SecretValue value = secrets.get(call(PATH), PATH, seen + 3).value()) {
+        assertThat(value.json()).isEqualTo(json("newer"));
+      }
+    }
+  }
+
+  @Test
+  void concurrentPutsWithoutCasDoNotConflict() throws Exception {
+    raiseLevelTo(FeatureLevel.PRECONDITIONS);
+    beforeNextApply = () -> put(PATH);
+    assertThat(put(PATH)).isEqualTo(2);
+    assertThat(submissions).isEqualTo(2);
+  }
+
+  @Test
+  void putHonorsCasRequiredThatNodeHasNotSeen() throws Exception {
+    raiseLevelTo(FeatureLevel.PRECONDITIONS);
+    beforeNextApply = () -> updateMetadata(old -> old.withCasRequired(true));
+    assertThatThrownBy(() -> put(PATH)).isSameAs(SecretService.CAS_REQUIRED);
+    updateMetadata(old -> old.withCasRequired(false));
+    beforeNextApply = () -> secrets.updateDefaults(call(PATH), "", old -> old.withCasRequired(true),
+        new RequestDigest());
+    assertThatThrownBy(() -> put(PATH)).isSameAs(SecretService.CAS_REQUIRED);
+    assertThat(versions()).isEmpty();
+  }
+
+  @Test
+  void putHonorsMaxVersionsThatNodeHasNotSeen() throws Exception {
+    raiseLevelTo(FeatureLevel.PRECONDITIONS);
+    updateMetadata(old -> old.withMaxVersions(1));
+    put(PATH);
+    beforeNextApply = () -> updateMetadata(old -> old.withMaxVersions(5));
+    put(PATH);
+    assertThat(versions()).containsExactly(1L, 2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
+  void putRejectsRevocationThatNodeHasNotSeen(int level) throws Exception {
+    raiseLevelTo(level);
+    String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
+        Token.UNLIMITED).text();
+    Call call = call(tokens.credential(token).orElseThrow(), PATH, "put");
+    // The revocation reaches this node with its next contact to the cluster.
+    Step revocation = () -> {
+      beforeNextApply = () -> {};
+      beforeNextQuorumRound = () -> {};
+      tokens.revoke(call(PATH), token);
+    };
+    beforeNextApply = revocation;
+    beforeNextQuorumRound = revocation;
+    assertThatThrownBy(() -> secrets.put(call, PATH, json("late"))).isInstanceOf(DeniedException.class)
+        .hasMessageContaining("revoked");
+    assertThat(versions()).isEmpty();
+  }
+}
