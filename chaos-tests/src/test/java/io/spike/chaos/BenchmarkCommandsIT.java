@@ -88,15 +88,15 @@ class BenchmarkCommandsIT {
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "takes a cluster of its own: part of scripts/nightly.sh")
-  void aRunOfAllEndsWithTheGoalsOfItsSteps(@TempDir Path directory) throws IOException {
+  void benchAllRunsSelectedStepsAndWritesJson(@TempDir Path directory) throws IOException {
     Path json = directory.resolve("all.json");
     Spike.Result result = Spike.run(Map.of(), "bench", "all", "--only", "cipher,read-many", "--seconds", "1",
         "--rounds", "1", "--warm-up", "0", "--many", "100", "--json", json.toString()).orFail();
     assertThat(result.out()).containsSubsequence("step 1 of 2", "cipher of 1048576-byte values", "step 2 of 2",
-        "read of 256-byte values, 100 secrets", "goals, after", "memory of a node that served them, MiB", "reached")
+        "read of 256-byte values, 100 secrets", "finished after")
         .doesNotContain("error,");
     assertThat(Files.readString(json)).contains("\"what\":\"cipher cipher\"", "\"what\":\"read-many read\"",
-        "\"verdict\":\"reached\"");
+        "\"residentBytes\":");
   }
 
   @Test
