@@ -21,9 +21,13 @@ class VocabularyTest {
 
   private static final Pattern NONSTANDARD = Pattern.compile("\\b(?:wish|wishes|duty|duties|heirs?|anew|patience"
       + "|for good|strangers?|judge[sd]?|unopenable|believe[sd]?)\\b");
-  /** An operation name that is part of proofs, a released flag, and a rule name that API clients match. */
-  private static final List<String> ALLOWED = List.of("payloads encrypted anew", "--patience",
-      "open-to-strangers", "OPEN_TO_STRANGERS");
+  /** Text that cannot change. */
+  private static final List<String> ALLOWED = List.of(
+      // An operation name in proofs, a flag, and a rule name that API clients match.
+      "payloads encrypted anew", "--patience", "open-to-strangers", "OPEN_TO_STRANGERS",
+      // Released methods of the identity module, and the uses of the record component MtlsServer.Settings.strangers.
+      "parametersForStrangers", "withStrangers", "settings.strangers", "@param strangers", "boolean strangers",
+      ", strangers);");
   /** These files list the nonstandard terms. */
   private static final Set<String> EXEMPT = Set.of("CONTRIBUTING.md", "VocabularyTest.java");
   private static final Pattern WORD_BOUNDARY = Pattern
