@@ -1,23 +1,19 @@
 package io.spike.store.log;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.cluster.NewerLogException;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.codec.ProposalReader;
-import io.spike.store.merkle.TreeHash;
-import io.spike.store.tenant.Tenant;
-import io.spike.store.proto.Batch;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.ScrubRange;
-import io.spike.store.entry.Subject;
 import io.spike.store.files.DamagedException;
 import io.spike.store.files.FileTrees;
+import io.spike.store.merkle.TreeHash;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal;
-import io.spike.store.proposal.Refusal;
+import io.spike.store.proto.Batch;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
 import io.spike.store.rocks.DiskStep;
@@ -25,13 +21,10 @@ import io.spike.store.rocks.DiskWatch;
 import io.spike.store.rocks.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -64,6 +57,7 @@ public final class LogStore extends LogReads implements Replica {
   private final int newest;
   private final DiskWatch watch;
   private final Waiters waiters = new Waiters();
+  private final BackupRestore restore = new BackupRestore(rows, this::state);
   private Window window = new Window(rows::scan);
   private TreeEdge edge = new TreeEdge();
   private NewRequests requests = new NewRequests(Long.MAX_VALUE);
@@ -143,9 +137,9 @@ public final class LogStore extends LogReads implements Replica {
     try {
       byte[] row = rows.get(Family.META, Keys.STATE);
       // A partly restored store still counts as empty.
-      boolean filling = rows.get(Family.META, Keys.FILLING) != null;
+      boolean restoring = restore.isInProgress();
       LogState read = row == null ? LogState.EMPTY : LogState.decode(row);
-      state = row == null || filling ? read : withHeads(read);
+      state = row == null || restoring ? read : StateLoader.withHeads(rows, read);
       requireKnownLevel(state);
       coming = state;
       edge = new TreeEdge();
@@ -167,29 +161,6 @@ public final class LogStore extends LogReads implements Replica {
           "it is at feature level " + cluster.featureLevel() + ", but this version supports only up to "
               + newest);
     }
-  }
-
-  private LogState withHeads(LogState read) {
-    byte[] clusterHead = rows.get(Family.HEADS, Keys.head(0, Subject.CLUSTER, Blinded.NONE));
-    Map<Integer, Tenant> tenants = new HashMap<>();
-    byte[] prefix = Keys.heads(0, Subject.TENANT);
-    rows.scan(Family.HEADS, prefix, prefix, (_, value) -> {
-      Tenant tenant = Tenant.decode(value);
-      tenants.put(tenant.number(), tenant);
-      return true;
-    });
-    return new LogState(read.raft(), read.sequence(), read.logTime(), read.root(),
-        clusterHead == null ? null : Cluster.decode(clusterHead), tenants, countKeyRows(),
-        tenants.values().stream().mapToLong(Tenant::authorization).max().orElse(0));
-  }
-
-  private long countKeyRows() {
-    long[] count = new long[1];
-    rows.scan(Family.KEYS, new byte[0], new byte[0], (_, _) -> {
-      count[0]++;
-      return true;
-    });
-    return count[0];
   }
 
   /** Adds a follower, which is notified after the earlier ones. Call before this process applies its first entry. */
@@ -272,10 +243,8 @@ public final class LogStore extends LogReads implements Replica {
     } catch (InvalidProtocolBufferException _) {
       batch = Batch.getDefaultInstance();
     }
-    if (state.cluster() == null
-        && (rows.get(Family.META, Keys.FILLING) != null
-            || batch.getProposalsList().stream().anyMatch(each -> LogPart.decode(each).isPresent()))) {
-      return BatchFrame.reply(fill(at, batch).stream().map(Outcome::encode).toList());
+    if (restore.handles(batch)) {
+      return BatchFrame.reply(applyChunks(at, batch).stream().map(Outcome::encode).toList());
     }
     window.begin();
     List<Optional<Proposal>> proposals = batch.getProposalsList().stream().map(ProposalReader::decode).toList();
@@ -303,21 +272,9 @@ public final class LogStore extends LogReads implements Replica {
     return reply;
   }
 
-  /** Accepts backup chunks, and nothing else until the last one has arrived. */
-  private List<Outcome> fill(RaftPosition at, Batch batch) throws IOException {
-    List<Outcome> outcomes = new ArrayList<>();
-    for (ByteString proposal : batch.getProposalsList()) {
-      RestoreProgress filling = RestoreProgress.of(rows.get(Family.META, Keys.FILLING));
-      Optional<LogPart> part = state.cluster() == null ? LogPart.decode(proposal) : Optional.empty();
-      Optional<Refusal> refusal = part.isEmpty()
-          ? Optional.of(new Refusal.NotReady())
-          : RestoreProgress.has(filling, part.get())
-              ? Optional.empty()
-              : take(at, batch.getStamp(), filling, part.get());
-      outcomes.add(refusal.<Outcome>map(no -> new Outcome.Refused(no, state.sequence(), state.logTime()))
-          .orElseGet(() -> new Outcome.Accepted(state.position().clusterEpoch(), state.sequence(), state.logTime(),
-              List.of(), false)));
-    }
+  private List<Outcome> applyChunks(RaftPosition at, Batch batch) throws IOException {
+    List<Outcome> outcomes = restore.apply(batch,
+        (restored, request) -> beginEpoch(at, batch.getStamp(), restored, request));
     // Chunks that were already accepted are recognized if this entry is replayed after a crash.
     if (state.cluster() == null) {
       rows.write(List.of(Change.put(Family.META, Keys.STATE, state.at(at).encode())));
@@ -326,46 +283,18 @@ public final class LogStore extends LogReads implements Replica {
     return outcomes;
   }
 
-  private Optional<Refusal> take(RaftPosition at, long stamp, @Nullable RestoreProgress filling, LogPart part)
-      throws IOException {
-    Optional<Refusal> refusal = RestoreProgress.refusal(filling, part);
-    if (refusal.isPresent()) {
-      return refusal;
-    }
-    if (part.isLast()) {
-      return goOn(at, stamp, filling, part);
-    }
-    Transaction changes = new Transaction(rows::get);
-    if (!RestoreProgress.stage(filling, part, changes)) {
-      return Optional.of(new Refusal.Malformed());
-    }
-    rows.write(changes.changes());
-    return Optional.empty();
-  }
-
-  /** Completes a restore after its last chunk: the backup's log continues here in a new cluster epoch. */
-  private Optional<Refusal> goOn(RaftPosition at, long stamp, @Nullable RestoreProgress filling, LogPart last)
-      throws IOException {
-    LogState taken;
-    try {
-      taken = withHeads(LogState.decode(last.state()));
-      if (filling == null || taken.cluster() == null || taken.sequence() != filling.entries()
-          || !taken.tenants().containsKey(0)) {
-        return Optional.of(new Refusal.Malformed());
-      }
-    } catch (IllegalArgumentException | BufferUnderflowException _) {
-      return Optional.of(new Refusal.Malformed());
-    }
-    requireKnownLevel(taken);
+  /** Continues a restored log in a new cluster epoch. */
+  private void beginEpoch(RaftPosition at, long stamp, LogState restored, Blinded request) throws IOException {
+    requireKnownLevel(restored);
     rows.alone(() -> {
       followers.forEach(Follower::replacing);
-      forget(taken.sequence());
+      forget(restored.sequence());
       window.begin();
       Transaction changes = new Transaction(rows::get);
-      Applier applier = new Applier(newest, taken, stamp, window, changes);
-      applier.beginEpoch(RestoreProgress.request(last));
+      Applier applier = new Applier(newest, restored, stamp, window, changes);
+      applier.beginEpoch(request);
       LogState next = applier.state().at(at);
-      changes.stage(Change.delete(Family.META, Keys.FILLING));
+      changes.stage(BackupRestore.finished());
       changes.stage(Change.put(Family.META, Keys.STATE, next.encode()));
       coming = next;
       write(changes);
@@ -374,7 +303,6 @@ public final class LogStore extends LogReads implements Replica {
     });
     followers.forEach(Follower::replaced);
     waiters.reached(state.sequence());
-    return Optional.empty();
   }
 
   /** Clears the caches of the old rows. */

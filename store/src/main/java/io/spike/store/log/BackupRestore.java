@@ -1,0 +1,113 @@
+package io.spike.store.log;
+
+import com.google.protobuf.ByteString;
+import io.spike.store.entry.Blinded;
+import io.spike.store.proposal.Outcome;
+import io.spike.store.proposal.Refusal;
+import io.spike.store.proto.Batch;
+import io.spike.store.rocks.Change;
+import io.spike.store.rocks.Family;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restores a backup into an empty log, chunk by chunk. Its progress is stored with each chunk, so it survives a
+ * restart. Apply thread only.
+ */
+final class BackupRestore {
+
+  /** Takes over once the rows of all chunks are stored. */
+  @FunctionalInterface
+  interface Completion {
+    /**
+     * Publishes the restored log, and writes {@link BackupRestore#finished()} atomically with its state.
+     *
+     * @param request the request ID for the entry that records the restore
+     */
+    void complete(LogState restored, Blinded request) throws IOException;
+  }
+
+  private final Rows rows;
+  private final Supplier<LogState> state;
+
+  /** @param state supplies the log's published view, which a {@link Completion} changes */
+  BackupRestore(Rows rows, Supplier<LogState> state) {
+    this.rows = rows;
+    this.state = state;
+  }
+
+  /** The change that ends a restore. */
+  static Change finished() {
+    return Change.delete(Family.META, Keys.FILLING);
+  }
+
+  boolean isInProgress() {
+    return rows.get(Family.META, Keys.FILLING) != null;
+  }
+
+  /** Whether the batch begins a restore or arrives during one. */
+  boolean handles(Batch batch) {
+    return state.get().cluster() == null
+        && (isInProgress() || batch.getProposalsList().stream().anyMatch(each -> LogPart.decode(each).isPresent()));
+  }
+
+  /** Accepts the batch's backup chunks and refuses its other proposals; returns one outcome for each. */
+  List<Outcome> apply(Batch batch, Completion completion) throws IOException {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (ByteString proposal : batch.getProposalsList()) {
+      Optional<Refusal> refusal = accept(proposal, completion);
+      LogState now = state.get();
+      outcomes.add(refusal.isPresent()
+          ? new Outcome.Refused(refusal.get(), now.sequence(), now.logTime())
+          : new Outcome.Accepted(now.position().clusterEpoch(), now.sequence(), now.logTime(), List.of(), false));
+    }
+    return outcomes;
+  }
+
+  private Optional<Refusal> accept(ByteString proposal, Completion completion) throws IOException {
+    RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, Keys.FILLING));
+    Optional<LogPart> decoded = state.get().cluster() == null ? LogPart.decode(proposal) : Optional.empty();
+    if (decoded.isEmpty()) {
+      return Optional.of(new Refusal.NotReady());
+    }
+    LogPart chunk = decoded.get();
+    if (RestoreProgress.has(progress, chunk)) {
+      return Optional.empty();
+    }
+    Optional<Refusal> refusal = RestoreProgress.refusal(progress, chunk);
+    if (refusal.isPresent()) {
+      return refusal;
+    }
+    return chunk.isLast() ? complete(progress, chunk, completion) : store(progress, chunk);
+  }
+
+  private Optional<Refusal> store(@Nullable RestoreProgress progress, LogPart chunk) throws IOException {
+    Transaction changes = new Transaction(rows::get);
+    if (!RestoreProgress.stage(progress, chunk, changes)) {
+      return Optional.of(new Refusal.Malformed());
+    }
+    rows.write(changes.changes());
+    return Optional.empty();
+  }
+
+  private Optional<Refusal> complete(@Nullable RestoreProgress progress, LogPart last, Completion completion)
+      throws IOException {
+    LogState restored;
+    try {
+      restored = StateLoader.withHeads(rows, LogState.decode(last.state()));
+      if (progress == null || restored.cluster() == null || restored.sequence() != progress.entries()
+          || !restored.tenants().containsKey(0)) {
+        return Optional.of(new Refusal.Malformed());
+      }
+    } catch (IllegalArgumentException | BufferUnderflowException _) {
+      return Optional.of(new Refusal.Malformed());
+    }
+    completion.complete(restored, RestoreProgress.request(last));
+    return Optional.empty();
+  }
+}
