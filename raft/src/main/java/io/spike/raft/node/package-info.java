@@ -1,4 +1,4 @@
-/** A node's handlers for peer RPCs, Ratis events and its self-check; {@link io.spike.raft.RaftNode} wires them up. */
+/** A node's handlers for peer RPCs, Ratis events and its self-check; {@code NodeComponents} wires them up. */
 @NullMarked
 package io.spike.raft.node;
 
