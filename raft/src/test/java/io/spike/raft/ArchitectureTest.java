@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -16,6 +17,16 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 @AnalyzeClasses(packages = "io.spike", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -54,4 +65,27 @@ class ArchitectureTest {
           events.add(new SimpleConditionEvent(method, clean, method.getFullName()));
         }
       });
+
+  /** Bytecode does not show an import that only Javadoc or an inlined constant uses. */
+  @Test
+  void importsHaveNoCycles() throws IOException {
+    Path root = Path.of("src/main/java");
+    Pattern imported = Pattern.compile("^import (?:static )?(io\\.spike\\.raft[a-z.]*)\\.[A-Z]", Pattern.MULTILINE);
+    Map<String, Set<String>> imports = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String own = String.valueOf(root.relativize(file).getParent()).replace('/', '.');
+        imported.matcher(Files.readString(file)).results().map(match -> match.group(1))
+            .filter(other -> !other.equals(own))
+            .forEach(other -> imports.computeIfAbsent(own, _ -> new TreeSet<>()).add(other));
+      }
+    }
+    assertThat(imports).isNotEmpty();
+    // Removing packages that import no remaining package leaves only cycles and their dependents.
+    boolean removed = true;
+    while (removed) {
+      removed = imports.values().removeIf(others -> others.stream().noneMatch(imports::containsKey));
+    }
+    assertThat(imports).isEmpty();
+  }
 }

@@ -1,12 +1,11 @@
 package io.spike.raft.model;
 
-import io.spike.raft.Recovery;
 import io.spike.store.log.Replica;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A replica's files before it runs: what {@link Recovery} needs to open or replace them.
+ * A replica's files before it runs: what {@code Recovery} needs to open or replace them.
  *
  * @param <R> the type that the files are opened as
  */

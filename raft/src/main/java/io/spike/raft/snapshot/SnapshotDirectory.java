@@ -1,6 +1,5 @@
 package io.spike.raft.snapshot;
 
-import io.spike.raft.ratis.StuckFollower;
 import io.spike.store.files.FileTrees;
 import io.spike.store.log.Replica;
 import io.spike.store.log.Replica.RaftPosition;
@@ -171,7 +170,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /**
    * The newest snapshot's position, without its files: Ratis sends none, since a node fetches snapshots through our own
    * service. Never touches the disk and never throws. Ratis 3.3.0 calls this on every append, and a follower that gets
-   * an exception there counts the append as in progress forever and takes part in no more elections ({@link
+   * an exception there counts the append as in progress forever and takes part in no more elections ({@code
    * StuckFollower}).
    */
   @Override
