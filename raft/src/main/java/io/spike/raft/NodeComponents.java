@@ -98,18 +98,18 @@ final class NodeComponents {
   final Reads reads;
   final Submitter submitter;
   final Proposals proposals;
-  final ApplicationRpc upper;
+  final ApplicationRpc applicationRpc;
   final SnapshotInstall install;
   final RaftFiles files;
   final RaftServer server;
   final RatisGroup group;
   final HistoryExchange histories;
   final MemberReports reports;
-  final MembershipRequests orders;
+  final MembershipRequests membershipRequests;
   final LeadershipTransfer transfer;
   final LeaderWatch leaderWatch;
 
-  private final Supplier<byte[]> facts;
+  private final Supplier<byte[]> status;
   private final NodeDirectory directory;
   private final PeerName self;
   private final LocalHistory history;
@@ -118,18 +118,18 @@ final class NodeComponents {
   private final AddressBook addresses;
   private final AppliedWaiters waiters;
   private final SnapshotTaker snapshots;
-  private final SelfCheck watch;
-  private final PeerRpcHandler answers;
+  private final SelfCheck selfCheck;
+  private final PeerRpcHandler rpcHandler;
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean closing;
 
   /** Creates the components; none of them listens until {@link #start}. */
   NodeComponents(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
-      Supplier<byte[]> facts, TransferCandidates candidates, NodeDirectory directory, SnapshotDirectory taken)
+      Supplier<byte[]> status, TransferCandidates candidates, NodeDirectory directory, SnapshotDirectory snapshotDirectory)
       throws IOException {
     this.settings = settings;
     this.replica = replica;
-    this.facts = facts;
+    this.status = status;
     this.directory = directory;
     this.self = directory.self();
     history = new LocalHistory(settings.self(), new HistoryFile(directory.group()),
@@ -146,11 +146,11 @@ final class NodeComponents {
         settings.connectionMaxAge(), timer);
     KnownMembers known = new KnownMembers(settings);
     members = new Members(settings.self(), known.all(), connection);
-    EmptyStartCheck lone = new EmptyStartCheck(settings, self, known, () -> group().voters(), connection, this::fence,
+    EmptyStartCheck emptyStart = new EmptyStartCheck(settings, self, known, () -> group().voters(), connection, this::fence,
         executor);
-    upper = new ApplicationRpc(settings.self(), members.clients(), executor);
+    applicationRpc = new ApplicationRpc(settings.self(), members.clients(), executor);
     waiters = new AppliedWaiters(replica, executor);
-    install = new SnapshotInstall(new SnapshotFetcher(taken, directory.temporary(),
+    install = new SnapshotInstall(new SnapshotFetcher(snapshotDirectory, directory.temporary(),
         settings.snapshotBytesPerSecond(), inheritance, peer -> connect(member(peer), tls)), replica, waiters);
     clocks = new ClockGuard(self.toString(), settings.clock(), System::nanoTime, () -> group().voters());
     clockRounds = new ClockRounds(clocks, members.clients(), executor);
@@ -160,25 +160,25 @@ final class NodeComponents {
     submitter = new Submitter(executor, timer);
     proposals = new Proposals(settings.self(), members.clients(), batcher, submitter, () -> group().leader(),
         () -> closing);
-    machine = new ReplicaStateMachine(replica, history, taken, settings,
-        new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, lone, this::watch,
+    machine = new ReplicaStateMachine(replica, history, snapshotDirectory, settings,
+        new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, emptyStart, this::selfCheck,
             () -> closing, executor));
-    GroupParticipation part = new GroupParticipation(this::group, machine, members, clockRounds, batcher, install,
+    GroupParticipation participation = new GroupParticipation(this::group, machine, members, clockRounds, batcher, install,
         () -> closing);
-    reads = new Reads(self, part, () -> Math.max(group().committed(), replica.applied().index()), members.clients(),
+    reads = new Reads(self, participation, () -> Math.max(group().committed(), replica.applied().index()), members.clients(),
         waiters, submitter, executor, timer);
-    snapshots = new SnapshotTaker(settings, replica, taken, waiters, part, machine::bytesSinceSnapshot,
+    snapshots = new SnapshotTaker(settings, replica, snapshotDirectory, waiters, participation, machine::bytesSinceSnapshot,
         executor);
     files = new RaftFiles(settings, directory.log(), install, snapshots, inheritance);
-    SnapshotService snapshotService = new SnapshotService(taken, snapshots::coverMoreThan);
+    SnapshotService snapshotService = new SnapshotService(snapshotDirectory, snapshots::coverMoreThan);
     RaftGroupId groupId = RaftGroupId.valueOf(settings.groupId());
     try {
       server = RaftServer.newBuilder().setServerId(self.id())
           .setGroup(RaftGroup.valueOf(groupId, firstVoters()))
           .setStateMachine(machine).setProperties(RatisSettings.of(settings))
-          .setParameters(Transport.parameters(settings, self, identity, peers, addresses, lone::lasts, history,
+          .setParameters(Transport.parameters(settings, self, identity, peers, addresses, emptyStart::isStillAlone, history,
               () -> group().term(),
-              List.of(new PeerService(history, (kind, question) -> answers().answer(kind, question)).definition(),
+              List.of(new PeerService(history, (kind, request) -> rpcHandler().handle(kind, request)).definition(),
                   ServerInterceptors.intercept(snapshotService.definition(), Grpc.onlyFrom(history)))))
           .setOption(RaftStorage.StartupOption.RECOVER).build();
     } catch (IOException | RuntimeException e) {
@@ -198,20 +198,20 @@ final class NodeComponents {
     Replacements replacements = new Replacements(changes, () -> !history.current().hasData());
     histories = new HistoryExchange(settings, history, members, known, group,
         name -> replacements.waiting(name).isPresent(), executor);
-    reports = new MemberReports(members, clockRounds, this::self,
+    reports = new MemberReports(members, clockRounds, this::selfReport,
         name -> replacements.waiting(name).or(() -> histories.describe(name)), executor);
     transfer = new LeadershipTransfer(settings.self(), members, group, batcher, this::peers, candidates, executor);
-    orders = new MembershipRequests(settings.self(), changes, members, newcomers, connection,
+    membershipRequests = new MembershipRequests(settings.self(), changes, members, newcomers, connection,
         candidate -> transfer.to(candidate, TRANSFER_ON_CLOSE), executor);
     Joining joining = new Joining(settings, self, members, known, directory.log(), group);
     leaderWatch = new LeaderWatch(self, members, group, () -> candidates.mayLead(reports.own(settings.self())),
         executor, timer);
-    watch = new SelfCheck(settings, directory.log(), group, new ClockSkewTransfer(clocks, candidates, settings.self()),
+    selfCheck = new SelfCheck(settings, directory.log(), group, new ClockSkewTransfer(clocks, candidates, settings.self()),
         () -> peers(ClockGuard.LONGEST_ROUND), candidate -> transfer.to(candidate, TRANSFER_ON_CLOSE), snapshots,
         install, joining, () -> closing);
-    answers = new PeerRpcHandler(settings, this::self, directory.log(), batcher, reads, upper, group, members,
+    rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group, members,
         newcomers,
-        orders, joining, lone, histories, replacements, leaderWatch, () -> closing, executor);
+        membershipRequests, joining, emptyStart, histories, replacements, leaderWatch, () -> closing, executor);
   }
 
   /** The initial voters, until the log has a configuration. A replaced node has none and waits until it is added. */
@@ -240,12 +240,12 @@ final class NodeComponents {
     return group;
   }
 
-  private SelfCheck watch() {
-    return watch;
+  private SelfCheck selfCheck() {
+    return selfCheck;
   }
 
-  private PeerRpcHandler answers() {
-    return answers;
+  private PeerRpcHandler rpcHandler() {
+    return rpcHandler;
   }
 
   void start() throws IOException {
@@ -257,26 +257,26 @@ final class NodeComponents {
       stopOwnThreads();
       throw RatisServers.startFailure(settings, directory, e);
     }
-    watch.copyMetaFiles();
+    selfCheck.copyMetaFiles();
     members.configured(group.members());
     leaderWatch.start();
     timer.scheduleWithFixedDelay(waiters::expire, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(submitter::expire, 20, 20, TimeUnit.MILLISECONDS);
-    timer.scheduleWithFixedDelay(() -> executor.execute(watch::look), 1, 1, TimeUnit.SECONDS);
+    timer.scheduleWithFixedDelay(() -> executor.execute(selfCheck::run), 1, 1, TimeUnit.SECONDS);
     timer.scheduleWithFixedDelay(() -> executor.execute(histories::run), 0, 1, TimeUnit.SECONDS);
     LOG.info("node {} of Raft group {} is listening on {}:{}", self, settings.groupId(), settings.bindHost(),
         settings.me().port());
   }
 
   private CompletableFuture<List<PeerReport>> peers(Duration timeout) {
-    return reports.ask(timeout);
+    return reports.collect(timeout);
   }
 
-  private SelfReport self() {
+  private SelfReport selfReport() {
     long clock = ClockGuard.nanos(settings.clock().instant());
     // Read the term last: it must be no older than the rest.
     Role role = group.role();
-    return new SelfReport(self.generation(), group.term(), role, replica.applied().index(), clock, facts.get());
+    return new SelfReport(self.generation(), group.term(), role, replica.applied().index(), clock, status.get());
   }
 
   void fence(String reason) {
@@ -311,7 +311,7 @@ final class NodeComponents {
     install.interrupt();
     snapshots.close();
     RatisServers.closeQuietly(server);
-    watch.copyMetaFiles();
+    selfCheck.copyMetaFiles();
     submitter.close();
     waiters.close();
     stopOwnThreads();

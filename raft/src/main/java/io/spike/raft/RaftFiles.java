@@ -43,7 +43,7 @@ public final class RaftFiles {
    * nothing was applied since the newest snapshot, a peer is reading an older one, or one is being fetched.
    */
   public boolean renewSnapshots() throws IOException {
-    return install.dropRemains() && snapshots.renew();
+    return install.deleteLeftovers() && snapshots.renew();
   }
 
   public void deleteQuarantined() throws IOException {

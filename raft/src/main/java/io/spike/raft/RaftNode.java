@@ -72,13 +72,13 @@ public final class RaftNode implements AutoCloseable {
    * @param replica driven from now on and closed with this node; left open if this method fails
    * @param identity for mTLS with peers in both directions; rotation is picked up
    * @param peers which SPIFFE IDs are nodes of this cluster
-   * @param facts supplies the status that this node reports to its peers; called often, so it must be small and must
+   * @param status supplies the status that this node reports to its peers; called often, so it must be small and must
    *     not block
    * @param candidates chooses the target of a leadership transfer
    * @throws IOException with one sentence that names the file, directory or address; no thread is left running
    */
   public static RaftNode start(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
-      Supplier<byte[]> facts, TransferCandidates candidates) throws IOException {
+      Supplier<byte[]> status, TransferCandidates candidates) throws IOException {
     NodeDirectory directory = NodeDirectory.open(settings);
     try {
       Optional<String> fenced = Marker.fence(settings).reason();
@@ -88,7 +88,7 @@ public final class RaftNode implements AutoCloseable {
       SnapshotDirectory snapshots = new SnapshotDirectory(directory.snapshots(), directory.temporary());
       LogCheck.beforeStart(directory.log(), replica.applied(), snapshots.newest());
       RatisServers.checkPort(settings);
-      NodeComponents components = new NodeComponents(settings, replica, identity, peers, facts, candidates, directory,
+      NodeComponents components = new NodeComponents(settings, replica, identity, peers, status, candidates, directory,
           snapshots);
       components.start();
       return new RaftNode(components);
@@ -153,7 +153,7 @@ public final class RaftNode implements AutoCloseable {
     RatisGroup group = components.group;
     Role role = group.role();
     return new RaftStatus(components.settings.self(), role, role == Role.CLOSED ? null : group.leader(), group.leads(),
-        group.term(), components.replica.applied().index(), group.committed(), components.install.underWay(),
+        group.term(), components.replica.applied().index(), group.committed(), components.install.isInProgress(),
         components.machine.snapshotsInstalled());
   }
 
@@ -194,12 +194,12 @@ public final class RaftNode implements AutoCloseable {
    * order, followed by the others.
    */
   public CompletableFuture<List<PeerReport>> peers(Duration timeout) {
-    return components.reports.ask(timeout);
+    return components.reports.collect(timeout);
   }
 
   /** Running nodes that are not members yet, with their self-reports; never fails. */
   public CompletableFuture<List<Newcomer>> newcomers(Duration timeout) {
-    return components.orders.newcomers(timeout);
+    return components.membershipRequests.newcomers(timeout);
   }
 
   /**
@@ -208,20 +208,20 @@ public final class RaftNode implements AutoCloseable {
    * @return one sentence on why it was refused; empty if it is done or in progress. Fails with {@link
    *     UnavailableException}
    */
-  public CompletableFuture<Optional<String>> order(MembershipRequest order, Instant deadline) {
-    return components.submitter.run(Deadline.at(deadline), limit -> toLeader(order, limit), components.proposals::again)
-        .thenApply(answer -> Optional.of(new String(answer, StandardCharsets.UTF_8)).filter(why -> !why.isEmpty()));
+  public CompletableFuture<Optional<String>> order(MembershipRequest request, Instant deadline) {
+    return components.submitter.run(Deadline.at(deadline), limit -> sendToLeader(request, limit), components.proposals::isRetryable)
+        .thenApply(response -> Optional.of(new String(response, StandardCharsets.UTF_8)).filter(why -> !why.isEmpty()));
   }
 
-  private CompletableFuture<byte[]> toLeader(MembershipRequest order, Duration limit) {
+  private CompletableFuture<byte[]> sendToLeader(MembershipRequest request, Duration limit) {
     String leader = components.group.leader();
     PeerClient client = leader == null ? null : components.members.client(leader);
     if (components.settings.self().equals(leader)) {
-      return components.orders.order(order.encode());
+      return components.membershipRequests.handle(request.encode());
     }
     return client == null
         ? CompletableFuture.failedFuture(new UnavailableException(Reason.NO_LEADER, "no leader is known"))
-        : client.ask(PeerRpc.Kind.ORDER, order.encode(), limit);
+        : client.ask(PeerRpc.Kind.MEMBERSHIP, request.encode(), limit);
   }
 
   /**
@@ -238,27 +238,27 @@ public final class RaftNode implements AutoCloseable {
   /**
    * Sets the handler for other nodes' {@link #askOthers} requests, which get no response until then.
    *
-   * @param answers must not block; if it throws, the exception is logged and the caller gets no response
+   * @param handler must not block; if it throws, the exception is logged and the caller gets no response
    */
-  public void answerOthers(UnaryOperator<byte[]> answers) {
-    components.upper.answerWith(answers);
+  public void answerOthers(UnaryOperator<byte[]> handler) {
+    components.applicationRpc.setBroadcastHandler(handler);
   }
 
   /**
    * Broadcasts an application request to all other members and returns the responses that arrive in time. Never fails.
    */
-  public CompletableFuture<List<byte[]>> askOthers(byte[] question, Duration timeout) {
-    return components.upper.askAll(question, timeout);
+  public CompletableFuture<List<byte[]>> askOthers(byte[] request, Duration timeout) {
+    return components.applicationRpc.broadcast(request, timeout);
   }
 
   /**
    * Sets the handler for other nodes' {@link #ask} tasks, which are refused until then.
    *
-   * @param work runs on its own thread and may block; if it throws, the exception is logged and the outcome is unknown
+   * @param handler runs on its own thread and may block; if it throws, the exception is logged and the outcome is unknown
    *     to the caller
    */
-  public void doTasks(UnaryOperator<byte[]> work) {
-    components.upper.workWith(work);
+  public void doTasks(UnaryOperator<byte[]> handler) {
+    components.applicationRpc.setTaskHandler(handler);
   }
 
   /**
@@ -268,7 +268,7 @@ public final class RaftNode implements AutoCloseable {
    * @param peer its name; {@link IllegalArgumentException} if it is not another member
    */
   public CompletableFuture<byte[]> ask(String peer, byte[] task, Duration timeout) {
-    return components.upper.ask(peer, task, timeout);
+    return components.applicationRpc.runTask(peer, task, timeout);
   }
 
   /**

@@ -78,7 +78,7 @@ public final class Recovery {
           throw new IOException(removed.get());
         }
         if (isBlank(directory, files)) {
-          begin(directory);
+          joinExistingGroup(directory);
         }
         Optional<String> damage = Marker.fence(settings).reason();
         if (damage.isEmpty()) {
@@ -134,31 +134,31 @@ public final class Recovery {
   }
 
   /** Joins the peers' group if they have one; otherwise this node takes part in founding it. */
-  private void begin(NodeDirectory directory) throws IOException {
-    PeerName now = directory.self();
+  private void joinExistingGroup(NodeDirectory directory) throws IOException {
+    PeerName current = directory.self();
     // If it outlived the vote and the log, it would let this node vote as if it still had them.
     new HistoryFile(directory.group()).delete();
-    try (PeerBroadcast questions = questions(null)) {
-      if (questions.names().isEmpty()) {
+    try (PeerBroadcast broadcast = connectToPeers(null)) {
+      if (broadcast.names().isEmpty()) {
         Marker.alone(settings).set("the data directory was empty and no peers were configured");
         return;
       }
-      Optional<Approval> approval = new Admission(questions, new AdmissionRequest(now, "its data directory is empty"))
+      Optional<Approval> approval = new Admission(broadcast, new AdmissionRequest(current, "its data directory is empty"))
           .forEmptyNode();
       if (approval.isEmpty()) {
         return;
       }
       if (approval.get().generation() > 0) {
-        LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes", now.name());
+        LOG.warn("node {} is joining an existing cluster and will copy its data from the other nodes", current.name());
         new Inheritance(settings).begin("the node joined with data copied from other nodes");
-        directory.become(new PeerName(now.name(), approval.get().generation()));
+        directory.become(new PeerName(current.name(), approval.get().generation()));
       }
-      adopt(directory, approval.get());
+      adoptHistory(directory, approval.get());
     }
   }
 
   /** Call after the new generation is saved: the previous one must never get the group's history. */
-  private static void adopt(NodeDirectory directory, Approval approval) throws IOException {
+  private static void adoptHistory(NodeDirectory directory, Approval approval) throws IOException {
     new HistoryFile(directory.group()).write(new HistoryFile.Content(approval.history(), false));
   }
 
@@ -213,8 +213,8 @@ public final class Recovery {
     // If this process dies midway, the next one continues the rebuild.
     Marker.rebuildStore(settings).set(damage);
     boolean inherited = isInherited();
-    try (PeerBroadcast questions = questions(StoredHistory.ofDamaged(directory))) {
-      new StoreRebuild(settings, directory, files, questions).run(damage);
+    try (PeerBroadcast broadcast = connectToPeers(StoredHistory.ofDamaged(directory))) {
+      new StoreRebuild(settings, directory, files, broadcast).run(damage);
     }
     if (inherited) {
       new Quarantine(settings).delete();
@@ -224,32 +224,32 @@ public final class Recovery {
 
   private void replace(NodeDirectory directory, ReplicaFiles<?> files, String damage, History history)
       throws IOException {
-    PeerName now = directory.self();
-    LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", now, damage);
+    PeerName current = directory.self();
+    LOG.error("node {} must be replaced: {}; its data stays untouched until the leader approves", current, damage);
     // A node that started alone does not know which generation the others expect.
     PeerRpc.Kind kind = Marker.alone(settings).reason().isPresent() ? PeerRpc.Kind.BEGIN : PeerRpc.Kind.GIVE_UP;
     Approval approval;
-    try (PeerBroadcast questions = questions(history)) {
-      approval = new Admission(questions, new AdmissionRequest(now, damage)).await(kind);
+    try (PeerBroadcast broadcast = connectToPeers(history)) {
+      approval = new Admission(broadcast, new AdmissionRequest(current, damage)).await(kind);
     }
-    PeerName next = new PeerName(now.name(), Math.max(1, approval.generation()));
+    PeerName next = new PeerName(current.name(), Math.max(1, approval.generation()));
     // If this process dies from here on, the fence makes the next one ask again, under whichever identity it finds.
     Marker.fence(settings).set(damage);
     boolean inherited = isInherited();
-    Quarantine kept = new Quarantine(settings);
-    Path raft = kept.replaced(directory.group(), "raft");
-    Path store = kept.replaced(files.directory(), "store");
+    Quarantine quarantine = new Quarantine(settings);
+    Path raft = quarantine.replaced(directory.group(), "raft");
+    Path store = quarantine.replaced(files.directory(), "store");
     if (inherited) {
-      kept.delete();
+      quarantine.delete();
     }
     // All its data will come from other nodes.
     new Inheritance(settings).begin("the node was replaced and copied its data from other nodes");
     directory.become(next);
-    adopt(directory, approval);
+    adoptHistory(directory, approval);
     Marker.rebuildStore(settings).clear();
     Marker.alone(settings).clear();
     Marker.fence(settings).clear();
-    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", now.name(), next.generation(), damage,
+    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", current.name(), next.generation(), damage,
         inherited
             ? "its previous data came from another node and was discarded"
             : "its previous data is kept in " + raft + " and " + store);
@@ -264,7 +264,7 @@ public final class Recovery {
   }
 
   /** Only peers of the same history respond to a node with data, so no other cluster can approve replacing that data. */
-  private PeerBroadcast questions(@Nullable History history) throws IOException {
+  private PeerBroadcast connectToPeers(@Nullable History history) throws IOException {
     return new PeerBroadcast(settings, new KnownMembers(settings).all(), identity, peers,
         history != null && history.hasData() ? history : null);
   }

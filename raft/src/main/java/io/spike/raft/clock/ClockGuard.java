@@ -38,7 +38,7 @@ public final class ClockGuard {
   private final Supplier<Voters> voters;
   /** By peer: its clock when the monotonic clock was 0. */
   private final Map<String, Long> origins = new ConcurrentHashMap<>();
-  private volatile long learntTerm = NONE;
+  private volatile long measuredTerm = NONE;
 
   /** This node's clock, and the lower median of the known clocks, including this node's. */
   record Reading(long own, long median) {
@@ -65,11 +65,11 @@ public final class ClockGuard {
     this.voters = voters;
   }
 
-  /** Records a peer's clock when it responded; {@code asked} is the monotonic clock when the request was sent. */
-  void heard(String peer, long theirs, long asked) {
-    long round = monotonic.getAsLong() - asked;
-    if (round >= 0 && round <= LONGEST_ROUND.toNanos()) {
-      origins.put(peer, theirs - (asked + round / 2));
+  /** Records a peer's clock when it responded; {@code sentAt} is the monotonic clock when the request was sent. */
+  void heard(String peer, long peerClock, long sentAt) {
+    long roundTrip = monotonic.getAsLong() - sentAt;
+    if (roundTrip >= 0 && roundTrip <= LONGEST_ROUND.toNanos()) {
+      origins.put(peer, peerClock - (sentAt + roundTrip / 2));
     }
   }
 
@@ -83,15 +83,15 @@ public final class ClockGuard {
   /**
    * The timestamp to use in {@code term}; queries the peers before the first one of each term.
    *
-   * @param ask queries all peers, reports to {@link #heard}, and completes once enough have responded or no more will
+   * @param measure queries all peers, reports to {@link #heard}, and completes once enough have responded or no more will
    */
-  CompletableFuture<Long> stamp(long term, Supplier<CompletableFuture<@Nullable Void>> ask) {
-    if (term == learntTerm) {
+  CompletableFuture<Long> stamp(long term, Supplier<CompletableFuture<@Nullable Void>> measure) {
+    if (term == measuredTerm) {
       return CompletableFuture.completedFuture(stamp());
     }
     origins.clear();
-    return ask.get().handle((_, _) -> {
-      learntTerm = term;
+    return measure.get().handle((_, _) -> {
+      measuredTerm = term;
       return stamp();
     });
   }
@@ -104,10 +104,10 @@ public final class ClockGuard {
   Reading read() {
     long own = nanos(clock.instant());
     long at = monotonic.getAsLong();
-    Voters those = voters.get();
+    Voters counted = voters.get();
     List<Long> known = new ArrayList<>(List.of(own));
     origins.forEach((peer, origin) -> {
-      if (those.current().contains(peer) || those.previous().contains(peer)) {
+      if (counted.current().contains(peer) || counted.previous().contains(peer)) {
         known.add(origin + at);
       }
     });
@@ -120,9 +120,9 @@ public final class ClockGuard {
     Reading now = read();
     Map<String, Duration> offsets = new TreeMap<>(Map.of(self, Duration.ofNanos(now.own - now.median)));
     long at = monotonic.getAsLong();
-    Voters those = voters.get();
+    Voters counted = voters.get();
     origins.forEach((peer, origin) -> {
-      if (those.current().contains(peer)) {
+      if (counted.current().contains(peer)) {
         offsets.put(peer, Duration.ofNanos(origin + at - now.median));
       }
     });

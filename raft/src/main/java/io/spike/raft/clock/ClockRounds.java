@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClockRounds {
 
   /** Maximum rounds before a new leader proceeds with the clocks that it knows. */
-  private static final int ROUNDS = 5;
-  private static final Duration BETWEEN = Duration.ofMillis(20);
+  private static final int MAX_ROUNDS = 5;
+  private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
   private final ClockGuard clocks;
   private final Map<String, PeerClient> clients;
@@ -39,39 +39,39 @@ public final class ClockRounds {
 
   /** The timestamp for the next entry of the leader of {@code term}. */
   public CompletableFuture<Long> stamp(long term) {
-    return clocks.stamp(term, () -> ask(ROUNDS));
+    return clocks.stamp(term, () -> measure(MAX_ROUNDS));
   }
 
   /** Decodes a member's response to a term request and records its clock. */
-  public SelfReport heard(String peer, byte[] content, long asked) {
-    SelfReport said = SelfReport.decode(content);
-    clocks.heard(new PeerName(peer, said.generation()).toString(), said.clock(), asked);
-    return said;
+  public SelfReport recordResponse(String peer, byte[] content, long sentAt) {
+    SelfReport report = SelfReport.decode(content);
+    clocks.heard(new PeerName(peer, report.generation()).toString(), report.clock(), sentAt);
+    return report;
   }
 
   /** Completes once a majority's clocks are known, or after {@code rounds} rounds, so that clocks never stop writes. */
-  private CompletableFuture<@Nullable Void> ask(int rounds) {
-    return askOnce().thenCompose(_ -> clocks.knowsMajority() || rounds == 1
+  private CompletableFuture<@Nullable Void> measure(int rounds) {
+    return measureOnce().thenCompose(_ -> clocks.knowsMajority() || rounds == 1
         ? CompletableFuture.completedFuture(null)
-        : CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(BETWEEN.toMillis(),
-            TimeUnit.MILLISECONDS, executor)).thenCompose(_ -> ask(rounds - 1)));
+        : CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(),
+            TimeUnit.MILLISECONDS, executor)).thenCompose(_ -> measure(rounds - 1)));
   }
 
   /** Completes once a majority's clocks are known, or all responses have arrived. */
-  private CompletableFuture<@Nullable Void> askOnce() {
+  private CompletableFuture<@Nullable Void> measureOnce() {
     CompletableFuture<@Nullable Void> enough = new CompletableFuture<>();
-    List<CompletableFuture<?>> answers = new ArrayList<>();
+    List<CompletableFuture<?>> responses = new ArrayList<>();
     clients.forEach((peer, client) -> {
-      long asked = System.nanoTime();
-      answers.add(client.ask(PeerRpc.Kind.TERM, new byte[0], ClockGuard.LONGEST_ROUND)
+      long sentAt = System.nanoTime();
+      responses.add(client.ask(PeerRpc.Kind.TERM, new byte[0], ClockGuard.LONGEST_ROUND)
           .thenAccept(content -> {
-            heard(peer, content, asked);
+            recordResponse(peer, content, sentAt);
             if (clocks.knowsMajority()) {
               enough.completeAsync(() -> null, executor);
             }
           }));
     });
-    CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+    CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
         .whenComplete((_, _) -> enough.completeAsync(() -> null, executor));
     return enough;
   }

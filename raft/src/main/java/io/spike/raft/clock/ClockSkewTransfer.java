@@ -28,11 +28,11 @@ public final class ClockSkewTransfer {
   private final ClockGuard clocks;
   private final TransferCandidates candidates;
   private final String self;
-  private volatile long said = -1;
+  private volatile long loggedTerm = -1;
   /** The term in which a transfer was attempted and need not be retried. */
-  private volatile long handedOver = -1;
+  private volatile long transferredTerm = -1;
   /** Checks left until the retry; 0 if the last attempt did not fail. */
-  private final AtomicInteger rest = new AtomicInteger();
+  private final AtomicInteger checksUntilRetry = new AtomicInteger();
 
   public ClockSkewTransfer(ClockGuard clocks, TransferCandidates candidates, String self) {
     this.clocks = clocks;
@@ -43,36 +43,36 @@ public final class ClockSkewTransfer {
   /**
    * Performs one check; call only on the leader of {@code term}.
    *
-   * @param ask queries all peers, which also refreshes their clock readings
+   * @param collectReports queries all peers, which also refreshes their clock readings
    * @param transfer transfers leadership to a peer
    */
-  public void look(long term, Supplier<CompletableFuture<List<PeerReport>>> ask,
+  public void look(long term, Supplier<CompletableFuture<List<PeerReport>>> collectReports,
       Function<String, CompletableFuture<@Nullable Void>> transfer) {
-    if (rest.get() > 0 && rest.decrementAndGet() == 0) {
-      handedOver = -1;
+    if (checksUntilRetry.get() > 0 && checksUntilRetry.decrementAndGet() == 0) {
+      transferredTerm = -1;
     }
-    CompletableFuture<List<PeerReport>> asked = ask.get();
-    asked.thenAccept(peers -> {
+    CompletableFuture<List<PeerReport>> reports = collectReports.get();
+    reports.thenAccept(peers -> {
       ClockGuard.Reading now = clocks.read();
-      if (!clocks.knowsMajority() || term == handedOver || !now.limited() && !now.behind()) {
+      if (!clocks.knowsMajority() || term == transferredTerm || !now.limited() && !now.behind()) {
         return;
       }
       Optional<PeerReport> candidate = candidates.best(peers.stream()
           .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(candidates::mayLead)
           .filter(peer -> clocks.isNear(new PeerName(peer.id(), peer.generation()).toString())).toList());
-      if (term != said || candidate.isPresent()) {
-        said = term;
+      if (term != loggedTerm || candidate.isPresent()) {
+        loggedTerm = term;
         LOG.warn("this leader's clock is {} {} the median of the nodes' clocks; {}",
             Duration.ofNanos(Math.abs(now.own() - now.median())), now.limited() ? "ahead of" : "behind",
             candidate.map(peer -> peer.id() + " will take over as leader")
                 .orElse("no other node is eligible to become leader"));
       }
       if (candidate.isPresent()) {
-        handedOver = term;
+        transferredTerm = term;
       }
       candidate.ifPresent(peer -> transfer.apply(peer.id()).exceptionally(error -> {
         LOG.warn("leadership transfer to {} failed: {}", peer.id(), error.getMessage());
-        rest.set(REST);
+        checksUntilRetry.set(REST);
         return null;
       }));
     });

@@ -53,67 +53,67 @@ final class ChangeRules {
   private ChangeRules() {}
 
   /** Whether the requester may discard its data and return as a new generation. */
-  static Optional<String> mayGiveUp(PeerName asker, View view) {
-    Optional<String> no = common(asker, view);
-    if (no.isPresent()) {
-      return no;
+  static Optional<String> mayGiveUp(PeerName requester, View view) {
+    Optional<String> refusal = checkRequester(requester, view);
+    if (refusal.isPresent()) {
+      return refusal;
     }
-    PeerName current = view.voter(asker.name()).orElseThrow();
-    if (asker.generation() < current.generation()) {
-      return Optional.of("its data directory is from generation " + asker.generation()
+    PeerName current = view.voter(requester.name()).orElseThrow();
+    if (requester.generation() < current.generation()) {
+      return Optional.of("its data directory is from generation " + requester.generation()
           + ", but the node has since been replaced by generation " + current.generation());
     }
-    if (view.report(asker.name()).isPresent()) {
-      return Optional.of("another node with ID " + asker.name() + " is still running");
+    if (view.report(requester.name()).isPresent()) {
+      return Optional.of("another node with ID " + requester.name() + " is still running");
     }
     // No acknowledged entry may depend on the requester for its second copy.
-    return others(asker, view, 0);
+    return checkOtherVoters(requester, view, 0);
   }
 
   /** Whether the requester, which has no data yet, may replace its predecessor. */
-  static Optional<String> mayJoin(PeerName asker, View view) {
-    Optional<String> no = common(asker, view);
-    if (no.isPresent()) {
-      return no;
+  static Optional<String> mayJoin(PeerName requester, View view) {
+    Optional<String> refusal = checkRequester(requester, view);
+    if (refusal.isPresent()) {
+      return refusal;
     }
-    PeerName current = view.voter(asker.name()).orElseThrow();
-    if (asker.generation() <= current.generation()) {
+    PeerName current = view.voter(requester.name()).orElseThrow();
+    if (requester.generation() <= current.generation()) {
       return Optional.of("the cluster already has generation " + current.generation() + " of this node");
     }
-    if (view.report(asker.name()).filter(report -> report.generation() == asker.generation()).isEmpty()) {
+    if (view.report(requester.name()).filter(report -> report.generation() == requester.generation()).isEmpty()) {
       return Optional.of("it is unreachable at its configured address");
     }
-    return others(asker, view, CAUGHT_UP);
+    return checkOtherVoters(requester, view, CAUGHT_UP);
   }
 
   /** Whether a new node may become a member. */
-  static Optional<String> mayAdd(PeerName asker, View view) {
-    if (view.voter(asker.name()).isPresent()) {
-      return Optional.of("node " + asker.name() + " is already a member");
+  static Optional<String> mayAdd(PeerName requester, View view) {
+    if (view.voter(requester.name()).isPresent()) {
+      return Optional.of("node " + requester.name() + " is already a member");
     }
     return view.joint
         ? Optional.of(CHANGING)
-        : majority(view, view.voters, 1, CAUGHT_UP,
+        : checkMajority(view, view.voters, 1, CAUGHT_UP,
             "adding a member would leave the cluster without a healthy quorum: ");
   }
 
   /** Whether a member may be removed, running or not. */
   static Optional<String> mayRemove(String name, View view) {
-    Optional<PeerName> leaves = view.voter(name);
-    if (leaves.isEmpty()) {
+    Optional<PeerName> leaving = view.voter(name);
+    if (leaving.isEmpty()) {
       return Optional.of("node '" + name + "' is not a member");
     }
     if (view.voters.size() == 1) {
       return Optional.of("node " + name + " is the only member");
     }
-    Set<PeerName> left = view.voters.stream().filter(voter -> !voter.equals(leaves.get())).collect(Collectors.toSet());
+    Set<PeerName> remaining = view.voters.stream().filter(voter -> !voter.equals(leaving.get())).collect(Collectors.toSet());
     return view.joint
         ? Optional.of(CHANGING)
-        : majority(view, left, 0, CAUGHT_UP, "removing the node would leave the cluster without a healthy quorum: ");
+        : checkMajority(view, remaining, 0, CAUGHT_UP, "removing the node would leave the cluster without a healthy quorum: ");
   }
 
   /** Whether leadership may be transferred to another member. Writes wait during an attempt, so it must be likely to succeed. */
-  static Optional<String> mayLead(String name, View view) {
+  static Optional<String> checkTransfer(String name, View view) {
     Optional<PeerName> voter = view.voter(name);
     if (voter.isEmpty()) {
       return Optional.of("node '" + name + "' is not a member");
@@ -121,53 +121,53 @@ final class ChangeRules {
     if (view.report(name).isEmpty()) {
       return Optional.of("node " + name + " is unreachable; start it, or transfer leadership to another node");
     }
-    return healthy(voter.get(), view, CAUGHT_UP)
+    return isHealthy(voter.get(), view, CAUGHT_UP)
         ? Optional.empty()
         : Optional.of("node " + name + " has not caught up with the leader; retry when 'spike status' shows no lag");
   }
 
   /**
-   * Requires a healthy majority among {@code voters} plus {@code fresh} new ones; otherwise returns one clause on why
+   * Requires a healthy majority among {@code voters} plus {@code added} new ones; otherwise returns one clause on why
    * not.
    */
-  private static Optional<String> majority(View view, Set<PeerName> voters, int fresh, long slack, String otherwise) {
-    List<String> unwell = voters.stream().filter(voter -> !healthy(voter, view, slack)).map(PeerName::name).sorted()
+  private static Optional<String> checkMajority(View view, Set<PeerName> voters, int added, long maxLag, String refusalPrefix) {
+    List<String> unhealthy = voters.stream().filter(voter -> !isHealthy(voter, view, maxLag)).map(PeerName::name).sorted()
         .toList();
-    int size = voters.size() + fresh;
-    return 2 * (size - unwell.size()) > size
+    int size = voters.size() + added;
+    return 2 * (size - unhealthy.size()) > size
         ? Optional.empty()
-        : Optional.of(otherwise + String.join(", ", unwell) + (unwell.size() == 1 ? " is" : " are")
+        : Optional.of(refusalPrefix + String.join(", ", unhealthy) + (unhealthy.size() == 1 ? " is" : " are")
             + " unreachable or lagging");
   }
 
   /** The generation that a requester returns as. */
-  static int next(PeerName asker, View view) {
-    return 1 + Math.max(asker.generation(), view.voter(asker.name()).map(PeerName::generation).orElse(0));
+  static int next(PeerName requester, View view) {
+    return 1 + Math.max(requester.generation(), view.voter(requester.name()).map(PeerName::generation).orElse(0));
   }
 
-  private static Optional<String> common(PeerName asker, View view) {
-    if (!view.members.contains(asker.name()) || view.voter(asker.name()).isEmpty()) {
-      return Optional.of("node '" + asker.name() + "' is not a member");
+  private static Optional<String> checkRequester(PeerName requester, View view) {
+    if (!view.members.contains(requester.name()) || view.voter(requester.name()).isEmpty()) {
+      return Optional.of("node '" + requester.name() + "' is not a member");
     }
-    if (asker.name().equals(view.self.name())) {
+    if (requester.name().equals(view.self.name())) {
       return Optional.of("the current leader has the same node ID");
     }
     return view.joint ? Optional.of(CHANGING) : Optional.empty();
   }
 
-  private static Optional<String> others(PeerName asker, View view, long slack) {
-    List<String> unwell = view.voters.stream().filter(voter -> !voter.name().equals(asker.name()))
-        .filter(voter -> !healthy(voter, view, slack)).map(PeerName::name).sorted().toList();
-    int healthy = view.voters.size() - 1 - unwell.size();
+  private static Optional<String> checkOtherVoters(PeerName requester, View view, long maxLag) {
+    List<String> unhealthy = view.voters.stream().filter(voter -> !voter.name().equals(requester.name()))
+        .filter(voter -> !isHealthy(voter, view, maxLag)).map(PeerName::name).sorted().toList();
+    int healthy = view.voters.size() - 1 - unhealthy.size();
     if (2 * healthy > view.voters.size()) {
       return Optional.empty();
     }
     return Optional.of("the other members do not form a healthy quorum; unreachable or lagging: "
-        + unwell.stream().collect(Collectors.joining(", ")));
+        + unhealthy.stream().collect(Collectors.joining(", ")));
   }
 
-  private static boolean healthy(PeerName voter, View view, long slack) {
+  private static boolean isHealthy(PeerName voter, View view, long maxLag) {
     return voter.equals(view.self) || view.report(voter.name()).filter(report -> report.term() == view.term
-        && report.generation() == voter.generation() && report.applied() + slack >= view.needed).isPresent();
+        && report.generation() == voter.generation() && report.applied() + maxLag >= view.needed).isPresent();
   }
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class Changes {
 
   private static final Logger LOG = LoggerFactory.getLogger(Changes.class);
-  private static final Duration ASK = Duration.ofSeconds(1);
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(1);
 
   private final Map<String, Member> members;
   private final PeerName self;
@@ -37,8 +37,8 @@ public final class Changes {
   private final Function<Duration, CompletableFuture<List<PeerReport>>> peers;
   private final Runnable nudge;
   private final Executor afterNudge;
-  private final AtomicReference<@Nullable String> underWay = new AtomicReference<>();
-  private final Set<PeerName> left = ConcurrentHashMap.newKeySet();
+  private final AtomicReference<@Nullable String> inProgress = new AtomicReference<>();
+  private final Set<PeerName> removed = ConcurrentHashMap.newKeySet();
 
   /**
    * @param members a live view of all members, by name
@@ -68,21 +68,21 @@ public final class Changes {
   /**
    * Queries all members; fails with {@link UnavailableException} unless this node is the leader throughout.
    *
-   * @param needed the Raft index up to which the others must hold all entries, fixed before the members are queried
+   * @param requiredIndex the Raft index up to which the others must hold all entries, fixed before the members are queried
    */
-  CompletableFuture<ChangeRules.View> look(long needed) {
+  CompletableFuture<ChangeRules.View> collectView(long requiredIndex) {
     if (!group.leads()) {
       return refused("this node is not the leader");
     }
     long term = group.term();
     nudge.run();
     // The commit index needs a moment to reach the others.
-    return CompletableFuture.supplyAsync(() -> peers.apply(ASK), afterNudge).thenCompose(asked -> asked)
+    return CompletableFuture.supplyAsync(() -> peers.apply(REPORT_TIMEOUT), afterNudge).thenCompose(pending -> pending)
         .thenCompose(reports -> {
           Voters voters = group.voters();
           ChangeRules.View view = new ChangeRules.View(self, members.keySet(),
               voters.current().stream().map(PeerName::parse).collect(Collectors.toSet()), !voters.previous().isEmpty(),
-              term, needed, reports);
+              term, requiredIndex, reports);
           // If it is still the leader, the responses prove that it was the leader when they were sent.
           return group.leads() && group.term() == term
               ? CompletableFuture.completedFuture(view)
@@ -91,53 +91,53 @@ public final class Changes {
   }
 
   /** One clause that describes the change in progress; empty if there is none. */
-  Optional<String> underWay() {
-    return Optional.ofNullable(underWay.get());
+  Optional<String> inProgress() {
+    return Optional.ofNullable(inProgress.get());
   }
 
   /** Whether this leader has removed that voter; further requests from it are stale. */
-  boolean hasLeft(PeerName who) {
-    return left.contains(who);
+  boolean hasLeft(PeerName node) {
+    return removed.contains(node);
   }
 
   /**
    * Starts a change and logs its result.
    *
-   * @param what one clause that describes it
-   * @param leaves the voter to remove; null for none
-   * @param comes the node that becomes a voter once it has caught up; null for none
+   * @param description one clause that describes it
+   * @param leaving the voter to remove; null for none
+   * @param joining the node that becomes a voter once it has caught up; null for none
    * @param address that node's address
    * @return completes with the change; fails with {@link UnavailableException} if another change is in progress or it
    *     was refused
    */
-  CompletableFuture<byte[]> begin(String what, @Nullable PeerName leaves, @Nullable PeerName comes, String address) {
-    if (!underWay.compareAndSet(null, what)) {
-      return refused("another membership change is in progress: " + underWay().orElse("it just finished, so retry"));
+  CompletableFuture<byte[]> begin(String description, @Nullable PeerName leaving, @Nullable PeerName joining, String address) {
+    if (!inProgress.compareAndSet(null, description)) {
+      return refused("another membership change is in progress: " + inProgress().orElse("it just finished, so retry"));
     }
-    LOG.warn("{}", what);
+    LOG.warn("{}", description);
     CompletableFuture<?> change;
     try {
-      change = group.change(leaves, comes, address);
+      change = group.change(leaving, joining, address);
     } catch (IOException | RuntimeException e) {
       change = CompletableFuture.failedFuture(e);
     }
     return change.handle((_, error) -> {
-      if (error == null && leaves != null) {
-        left.add(leaves);
+      if (error == null && leaving != null) {
+        removed.add(leaving);
       }
-      underWay.set(null);
+      inProgress.set(null);
       if (error != null) {
-        LOG.warn("membership change failed ({}): {}", what, error.getMessage());
+        LOG.warn("membership change failed ({}): {}", description, error.getMessage());
         throw new CompletionException(
             new UnavailableException(Reason.NOT_LEADER,
                 "the membership change was rejected: " + error.getMessage()));
       }
-      LOG.warn("membership change completed: {}", what);
+      LOG.warn("membership change completed: {}", description);
       return new byte[0];
     });
   }
 
-  static <T> CompletableFuture<T> refused(String why) {
-    return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, why));
+  static <T> CompletableFuture<T> refused(String reason) {
+    return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, reason));
   }
 }

@@ -51,18 +51,18 @@ final class DeadLeader {
    * A node's response to a suspicion. Wire format: u64 its term, u8 whether the leader is dead, u8 whether it is
    * eligible to lead, u64 term and u64 index of its last log entry, its name.
    *
-   * @param gone whether it follows the suspected leader in the requested term and independently found it dead
-   * @param fit whether the application layer considers it eligible to lead; only breaks ties between equal logs
+   * @param leaderDead whether it follows the suspected leader in the requested term and independently found it dead
+   * @param eligible whether the application layer considers it eligible to lead; only breaks ties between equal logs
    * @param last its last log entry, which determines who can win
    */
-  record Finding(PeerName who, long term, boolean gone, boolean fit, TermIndex last) {
+  record Finding(PeerName node, long term, boolean leaderDead, boolean eligible, TermIndex last) {
 
     private static final int FIXED = 3 * Long.BYTES + 2;
 
     byte[] encode() {
-      byte[] name = who.toString().getBytes(StandardCharsets.UTF_8);
-      return ByteBuffer.allocate(FIXED + name.length).putLong(term).put((byte) (gone ? 1 : 0))
-          .put((byte) (fit ? 1 : 0)).putLong(last.getTerm()).putLong(last.getIndex()).put(name).array();
+      byte[] name = node.toString().getBytes(StandardCharsets.UTF_8);
+      return ByteBuffer.allocate(FIXED + name.length).putLong(term).put((byte) (leaderDead ? 1 : 0))
+          .put((byte) (eligible ? 1 : 0)).putLong(last.getTerm()).putLong(last.getIndex()).put(name).array();
     }
 
     /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for anything else. */
@@ -72,35 +72,35 @@ final class DeadLeader {
       }
       ByteBuffer in = ByteBuffer.wrap(content);
       long term = in.getLong();
-      boolean gone = in.get() == 1;
-      boolean fit = in.get() == 1;
+      boolean leaderDead = in.get() == 1;
+      boolean eligible = in.get() == 1;
       TermIndex last = TermIndex.valueOf(in.getLong(), in.getLong());
       byte[] name = new byte[in.remaining()];
       in.get(name);
-      return new Finding(PeerName.parse(new String(name, StandardCharsets.UTF_8)), term, gone, fit, last);
+      return new Finding(PeerName.parse(new String(name, StandardCharsets.UTF_8)), term, leaderDead, eligible, last);
     }
 
     /** Whether this node should start an election before the other; true for exactly one of two different nodes. */
-    boolean before(Finding other) {
+    boolean goesBefore(Finding other) {
       int logs = last.compareTo(other.last);
       if (logs != 0) {
         return logs > 0;
       }
-      return fit != other.fit ? fit : who.toString().compareTo(other.who.toString()) < 0;
+      return eligible != other.eligible ? eligible : node.toString().compareTo(other.node.toString()) < 0;
     }
   }
 
   /** Whether a majority of each voter set found the leader dead in this term. */
   static boolean agreed(Voters voters, long term, Collection<Finding> findings) {
-    Set<String> gone = new TreeSet<>();
-    findings.stream().filter(finding -> finding.gone && finding.term == term).map(finding -> finding.who.toString())
-        .forEach(gone::add);
-    return voters.majority(gone);
+    Set<String> leaderDead = new TreeSet<>();
+    findings.stream().filter(finding -> finding.leaderDead && finding.term == term).map(finding -> finding.node.toString())
+        .forEach(leaderDead::add);
+    return voters.majority(leaderDead);
   }
 
   /** How many other nodes should start an election before this one: a shorter log cannot win, and wastes a term. */
-  static int before(Finding mine, Collection<Finding> others) {
-    return (int) others.stream().filter(other -> !other.who.equals(mine.who) && other.gone && other.before(mine))
+  static int before(Finding own, Collection<Finding> others) {
+    return (int) others.stream().filter(other -> !other.node.equals(own.node) && other.leaderDead && other.goesBefore(own))
         .count();
   }
 }

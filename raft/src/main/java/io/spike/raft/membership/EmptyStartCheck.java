@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class EmptyStartCheck {
 
   private static final Logger LOG = LoggerFactory.getLogger(EmptyStartCheck.class);
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final PeerName self;
   private final Marker marker;
@@ -70,7 +70,7 @@ public final class EmptyStartCheck {
   }
 
   /** Whether this node started alone and still is; no other node may then write to its Raft log. */
-  public boolean lasts() {
+  public boolean isStillAlone() {
     if (!marked) {
       return false;
     }
@@ -79,7 +79,7 @@ public final class EmptyStartCheck {
   }
 
   /** Receives the voters from an applied entry of this node's log. */
-  public void configured(Collection<Member> now) {
+  public void onConfiguration(Collection<Member> now) {
     if (marked && now.size() > 1) {
       try {
         marker.clear();
@@ -95,29 +95,29 @@ public final class EmptyStartCheck {
    * voter. A caller that is not a leader is only logged, once: it may be left over from a defunct group, which could
    * never readmit this node. Does not block.
    */
-  public void called(Newcomers.Announcement by) {
+  public void onAnnouncement(Newcomers.Announcement announcement) {
     // A node that joined a group has a generation. Nodes without one may just have founded a second group next to this
     // older one.
-    if (by.who().generation() == 0 || !lasts()) {
+    if (announcement.node().generation() == 0 || !isStillAlone()) {
       return;
     }
-    PeerClient client = connection.apply(new Member(by.who().name(), by.address()));
-    client.ask(PeerRpc.Kind.VOTERS, new byte[0], LIMIT)
-        .thenComposeAsync(configuration -> compare(client, by.who(), MetaFiles.members(configuration)), executor)
+    PeerClient client = connection.apply(new Member(announcement.node().name(), announcement.address()));
+    client.ask(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT)
+        .thenComposeAsync(configuration -> compare(client, announcement.node(), MetaFiles.members(configuration)), executor)
         .whenCompleteAsync((_, _) -> client.close(), executor);
   }
 
-  private CompletableFuture<?> compare(PeerClient client, PeerName caller, List<Member> theirs) {
-    List<String> names = theirs.stream().map(Member::id).toList();
+  private CompletableFuture<?> compare(PeerClient client, PeerName caller, List<Member> peerVoters) {
+    List<String> names = peerVoters.stream().map(Member::id).toList();
     // A node that joins this one cannot know of other members before this node does.
     if (names.size() < 2 || !names.contains(self.name())) {
       return CompletableFuture.completedFuture(null);
     }
-    return client.ask(PeerRpc.Kind.TERM, new byte[0], LIMIT).thenAcceptAsync(report -> {
+    return client.ask(PeerRpc.Kind.TERM, new byte[0], TIMEOUT).thenAcceptAsync(report -> {
       // It remains the leader only while a quorum follows it, and this node does not.
       if (SelfReport.decode(report).role() == Role.LEADER) {
-        end(caller, theirs, names);
-      } else if (lasts() && !warned.getAndSet(true)) {
+        fenceIfAlone(caller, peerVoters, names);
+      } else if (isStillAlone() && !warned.getAndSet(true)) {
         LOG.warn(
             "contacted by node {}, a non-leader in a cluster with voters {}. This node ({}) started as a "
                 + "single-node cluster with an empty data directory and keeps running until that cluster's "
@@ -127,12 +127,12 @@ public final class EmptyStartCheck {
     }, executor);
   }
 
-  private void end(PeerName caller, List<Member> theirs, List<String> names) {
-    if (!lasts()) {
+  private void fenceIfAlone(PeerName caller, List<Member> peerVoters, List<String> names) {
+    if (!isStillAlone()) {
       return;
     }
     try {
-      known.note(theirs);
+      known.note(peerVoters);
       fence.accept(
           "it started as a single-node cluster with an empty data directory, but was contacted by node " + caller
               + ", the leader of a cluster with voters " + names);

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class Joining {
 
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
-  private static final Duration LIMIT = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final RaftSettings settings;
   private final PeerName self;
@@ -52,18 +52,18 @@ public final class Joining {
     this.known = known;
     this.log = log;
     this.group = group;
-    String here = settings.me().raftAddress();
-    Marker places = Marker.address(settings);
-    places.set(here);
-    moved = !places.reason().equals(Optional.of(here));
+    String address = settings.me().raftAddress();
+    Marker addressMarker = Marker.address(settings);
+    addressMarker.set(address);
+    moved = !addressMarker.reason().equals(Optional.of(address));
     if (moved) {
       // Stays set even if it moves back: others may still use the intermediate address.
-      places.replace("several");
+      addressMarker.replace("several");
     }
   }
 
   /** To be called every second. */
-  public void look() throws IOException {
+  public void announce() throws IOException {
     Voters voters = group.voters();
     boolean outside = self.generation() > 0 && !voters.current().contains(self.toString());
     Marker admission = Marker.admitted(settings);
@@ -79,9 +79,9 @@ public final class Joining {
     }
     byte[] announcement = new Newcomers.Announcement(self, settings.me().raftAddress(), outside && admitted).encode();
     for (PeerClient client : List.copyOf(members.clients().values())) {
-      CompletableFuture<byte[]> told = client.ask(PeerRpc.Kind.ANNOUNCE, announcement, LIMIT);
+      CompletableFuture<byte[]> response = client.ask(PeerRpc.Kind.ANNOUNCE, announcement, TIMEOUT);
       if (outside) {
-        told.thenAccept(this::learn).thenCompose(_ -> join(client)).exceptionally(error -> {
+        response.thenAccept(this::adoptVoters).thenCompose(_ -> join(client)).exceptionally(error -> {
           LOG.debug("join request not accepted: {}", error.getMessage());
           return null;
         });
@@ -89,7 +89,7 @@ public final class Joining {
     }
   }
 
-  private void learn(byte[] voters) {
+  private void adoptVoters(byte[] voters) {
     if (group.members().isEmpty()) {
       members.configured(MetaFiles.members(voters));
     }
@@ -97,7 +97,7 @@ public final class Joining {
 
   /** A node that has a predecessor in the group asks to replace it. */
   private CompletableFuture<Void> join(PeerClient client) {
-    return client.ask(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it restarted with an empty store").encode(), LIMIT)
+    return client.ask(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it restarted with an empty store").encode(), TIMEOUT)
         .thenAccept(_ -> LOG.info("node {} is being added to the cluster by node {}", self, client.peer()));
   }
 
@@ -107,10 +107,10 @@ public final class Joining {
   }
 
   /** Why this node must exit, if its peers report that it was removed; blocks for seconds. */
-  public Optional<String> removed() {
-    List<CompletableFuture<byte[]>> asked = members.clients().values().stream()
-        .map(client -> client.ask(PeerRpc.Kind.VOTERS, new byte[0], LIMIT).exceptionally(_ -> new byte[0])).toList();
-    List<byte[]> configurations = new ArrayList<>(asked.stream().map(CompletableFuture::join).toList());
+  public Optional<String> removalReason() {
+    List<CompletableFuture<byte[]>> responses = members.clients().values().stream()
+        .map(client -> client.ask(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT).exceptionally(_ -> new byte[0])).toList();
+    List<byte[]> configurations = new ArrayList<>(responses.stream().map(CompletableFuture::join).toList());
     try {
       MetaFiles.read(log).ifPresent(configurations::add);
     } catch (IOException e) {

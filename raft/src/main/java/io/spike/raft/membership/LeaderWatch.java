@@ -43,42 +43,42 @@ public final class LeaderWatch implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
   private static final Duration HOLD = Duration.ofSeconds(2);
-  private static final Duration HOLD_LIMIT = HOLD.plusSeconds(2);
+  private static final Duration HOLD_TIMEOUT = HOLD.plusSeconds(2);
   /** A live process accepts sooner. A slower one is not a refusal, so nothing happens. */
-  private static final Duration PROBE = Duration.ofMillis(100);
-  private static final Duration ASK_LIMIT = Duration.ofMillis(500);
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(75);
+  private static final Duration PROBE_TIMEOUT = Duration.ofMillis(100);
+  private static final Duration RPC_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(75);
   /**
    * The head start of a node that goes before others. Long enough for one whose threads are briefly starved, or the
    * vote would split.
    */
-  private static final Duration TURN = Duration.ofMillis(700);
-  private static final Duration BETWEEN_TRIES = Duration.ofMillis(200);
+  private static final Duration HEAD_START = Duration.ofMillis(700);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(200);
   /** Enough checks for the others to notice too, and to allow for a node that should go first but does not. */
-  private static final int LOOKS = 6;
+  private static final int MAX_CHECKS = 6;
 
   private final PeerName self;
   private final Members members;
   private final FollowerView group;
-  private final BooleanSupplier fit;
+  private final BooleanSupplier eligible;
   private final Executor executor;
   private final ScheduledExecutorService timer;
-  private final AtomicBoolean looking = new AtomicBoolean();
+  private final AtomicBoolean checking = new AtomicBoolean();
   private final AtomicInteger suspicions = new AtomicInteger();
   private final AtomicInteger elections = new AtomicInteger();
   private volatile boolean closed;
 
   /**
-   * @param fit whether this node's status makes it eligible to lead
+   * @param eligible whether this node's status makes it eligible to lead
    * @param executor runs blocking work
    * @param timer responds to held requests
    */
-  public LeaderWatch(PeerName self, Members members, FollowerView group, BooleanSupplier fit, Executor executor,
+  public LeaderWatch(PeerName self, Members members, FollowerView group, BooleanSupplier eligible, Executor executor,
       ScheduledExecutorService timer) {
     this.self = self;
     this.members = members;
     this.group = group;
-    this.fit = fit;
+    this.eligible = eligible;
     this.executor = executor;
     this.timer = timer;
   }
@@ -106,7 +106,7 @@ public final class LeaderWatch implements AutoCloseable {
   }
 
   /** Handles {@link PeerRpc.Kind#GONE}. Blocks briefly. */
-  public byte[] find(byte[] content) {
+  public byte[] handleSuspicion(byte[] content) {
     try {
       return finding(Suspicion.decode(content)).encode();
     } catch (UnavailableException e) {
@@ -117,78 +117,78 @@ public final class LeaderWatch implements AutoCloseable {
   private void watch(PeerClient client) {
     while (!closed && members.client(client.peer()) == client) {
       try {
-        client.ask(PeerRpc.Kind.HOLD, new byte[0], HOLD_LIMIT).join();
+        client.ask(PeerRpc.Kind.HOLD, new byte[0], HOLD_TIMEOUT).join();
       } catch (RuntimeException e) {
         boolean older = e.getCause() instanceof UnavailableException refusal && refusal.reason() == Reason.NOT_LEADER;
         if (!older) {
-          look(client.peer());
+          checkLeader(client.peer());
         }
         // An older node does not support this request, so do not retry often.
-        pause(older ? HOLD : BETWEEN_TRIES);
+        pause(older ? HOLD : RETRY_DELAY);
       }
     }
   }
 
   /** After an anomaly with {@code peer}, checks whether it is a dead leader. */
-  private void look(String peer) {
-    if (closed || !looking.compareAndSet(false, true)) {
+  private void checkLeader(String peer) {
+    if (closed || !checking.compareAndSet(false, true)) {
       return;
     }
     try {
-      Optional<PeerName> leader = group.followed().filter(followed -> followed.name().equals(peer));
+      Optional<PeerName> leader = group.currentLeader().filter(followed -> followed.name().equals(peer));
       if (leader.isPresent()) {
-        succeed(new Suspicion(leader.get(), group.term()));
+        replaceLeader(new Suspicion(leader.get(), group.term()));
       }
     } catch (IOException | RuntimeException e) {
       // Lose this one check, but keep watching.
       LOG.debug("cannot probe leader {}; falling back to the election timeout", peer, e);
     } finally {
-      looking.set(false);
+      checking.set(false);
     }
   }
 
-  private void succeed(Suspicion suspicion) throws IOException {
+  private void replaceLeader(Suspicion suspicion) throws IOException {
     suspicions.incrementAndGet();
     int turnsLeftToOthers = 0;
-    for (int look = 0; look < LOOKS && !closed; look++) {
-      Finding mine = finding(suspicion);
-      if (!mine.gone()) {
+    for (int attempt = 0; attempt < MAX_CHECKS && !closed; attempt++) {
+      Finding own = finding(suspicion);
+      if (!own.leaderDead()) {
         return;
       }
-      List<Finding> others = ask(suspicion);
+      List<Finding> others = pollPeers(suspicion);
       List<Finding> all = new ArrayList<>(others);
-      all.add(mine);
+      all.add(own);
       boolean agreed = DeadLeader.agreed(group.voters(), suspicion.term(), all);
-      int before = DeadLeader.before(mine, others);
+      int before = DeadLeader.before(own, others);
       if (agreed && turnsLeftToOthers >= before) {
-        stand(suspicion, all);
+        startElection(suspicion, all);
         return;
       }
       // The node that goes first must check again before the others stop waiting for it.
       turnsLeftToOthers += agreed ? 1 : 0;
-      pause(agreed ? TURN : BETWEEN_LOOKS);
+      pause(agreed ? HEAD_START : CHECK_INTERVAL);
     }
   }
 
-  private void stand(Suspicion suspicion, List<Finding> all) throws IOException {
+  private void startElection(Suspicion suspicion, List<Finding> all) throws IOException {
     if (!follows(suspicion)) {
       return;
     }
-    boolean stands = group.stand(suspicion.leader());
-    elections.addAndGet(stands ? 1 : 0);
+    boolean started = group.startElection(suspicion.leader());
+    elections.addAndGet(started ? 1 : 0);
     LOG.info("the process of leader {} has exited according to {} of {} nodes; node {} {}", suspicion.leader(),
-        all.stream().filter(Finding::gone).count(), group.voters().current().size(), self,
-        stands ? "is starting an election" : "is waiting for the election timeout");
+        all.stream().filter(Finding::leaderDead).count(), group.voters().current().size(), self,
+        started ? "is starting an election" : "is waiting for the election timeout");
   }
 
   private boolean follows(Suspicion suspicion) {
-    return group.term() == suspicion.term() && group.followed().filter(suspicion.leader()::equals).isPresent();
+    return group.term() == suspicion.term() && group.currentLeader().filter(suspicion.leader()::equals).isPresent();
   }
 
   private Finding finding(Suspicion suspicion) {
-    TermIndex last = group.last();
+    TermIndex last = group.lastEntry();
     boolean gone = last != null && follows(suspicion) && refuses(suspicion.leader().name());
-    return new Finding(self, group.term(), gone, fit.getAsBoolean(), last == null ? TermIndex.valueOf(0, 0) : last);
+    return new Finding(self, group.term(), gone, eligible.getAsBoolean(), last == null ? TermIndex.valueOf(0, 0) : last);
   }
 
   private boolean refuses(String name) {
@@ -199,7 +199,7 @@ public final class LeaderWatch implements AutoCloseable {
   /** Whether the address immediately refuses a new connection; an existing one may have closed for many reasons. */
   static boolean refuses(Member member) {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE.toMillis());
+      socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE_TIMEOUT.toMillis());
       return false;
     } catch (ConnectException _) {
       return true;
@@ -208,14 +208,14 @@ public final class LeaderWatch implements AutoCloseable {
     }
   }
 
-  private List<Finding> ask(Suspicion suspicion) {
-    byte[] question = suspicion.encode();
-    List<CompletableFuture<Optional<Finding>>> asked = members.clients().values().stream()
+  private List<Finding> pollPeers(Suspicion suspicion) {
+    byte[] request = suspicion.encode();
+    List<CompletableFuture<Optional<Finding>>> responses = members.clients().values().stream()
         .filter(client -> !client.peer().equals(suspicion.leader().name()))
-        .map(client -> client.ask(PeerRpc.Kind.GONE, question, ASK_LIMIT).thenApply(Finding::decode)
+        .map(client -> client.ask(PeerRpc.Kind.GONE, request, RPC_TIMEOUT).thenApply(Finding::decode)
             .thenApply(Optional::of).exceptionally(_ -> Optional.empty()))
         .toList();
-    return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
+    return responses.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
   }
 
   private void pause(Duration duration) {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeadershipTransfer {
 
-  private static final Duration BETWEEN_TRIES = Duration.ofMillis(50);
-  private static final Duration PEERS_LIMIT = Duration.ofMillis(500);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
+  private static final Duration REPORT_TIMEOUT = Duration.ofMillis(500);
 
   private final String self;
   private final Members members;
@@ -34,7 +34,7 @@ public final class LeadershipTransfer {
   private final Function<Duration, CompletableFuture<List<PeerReport>>> peers;
   private final TransferCandidates candidates;
   private final Executor executor;
-  private final AtomicBoolean underWay = new AtomicBoolean();
+  private final AtomicBoolean inProgress = new AtomicBoolean();
 
   /**
    * Creates the transfer for this group.
@@ -60,17 +60,17 @@ public final class LeadershipTransfer {
     if (to != null && members.client(to) == null) {
       return failed(Reason.NO_LEADER, "node '" + to + "' is not one of the other members");
     }
-    if (!underWay.compareAndSet(false, true)) {
+    if (!inProgress.compareAndSet(false, true)) {
       return failed(Reason.OVERLOADED, "a leadership transfer is already in progress");
     }
-    return attempt(to, Deadline.in(timeout)).whenComplete((_, _) -> underWay.set(false));
+    return attempt(to, Deadline.in(timeout)).whenComplete((_, _) -> inProgress.set(false));
   }
 
   /** Ratis refuses during a membership change. Proposals are held during each attempt, but not between attempts. */
   private CompletableFuture<@Nullable Void> attempt(@Nullable String to, Deadline until) {
     CompletableFuture<String> target = to != null ? CompletableFuture.completedFuture(to) : candidate(until);
     return target.thenCompose(name -> batcher.hold().copy()
-        .orTimeout(Math.max(1, until.left()), TimeUnit.NANOSECONDS)
+        .orTimeout(Math.max(1, until.remainingNanos()), TimeUnit.NANOSECONDS)
         .thenCompose(_ -> transfer(name, until)))
         .handleAsync((_, error) -> {
           batcher.release();
@@ -81,9 +81,9 @@ public final class LeadershipTransfer {
           }
           Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
           if (cause instanceof TransferLeadershipException && group.leads()
-              && until.left() > BETWEEN_TRIES.toNanos()) {
+              && until.remainingNanos() > RETRY_DELAY.toNanos()) {
             return CompletableFuture.supplyAsync(() -> attempt(to, until),
-                CompletableFuture.delayedExecutor(BETWEEN_TRIES.toMillis(), TimeUnit.MILLISECONDS, executor))
+                CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, executor))
                 .thenCompose(again -> again);
           }
           return CompletableFuture.failedFuture(cause instanceof UnavailableException
@@ -101,7 +101,7 @@ public final class LeadershipTransfer {
   }
 
   private CompletableFuture<String> candidate(Deadline until) {
-    return peers.apply(until.within(PEERS_LIMIT)).thenCompose(reports -> candidates.best(reports.stream()
+    return peers.apply(until.within(REPORT_TIMEOUT)).thenCompose(reports -> candidates.best(reports.stream()
         .filter(report -> report.reachable() && !report.id().equals(self)).toList()).map(PeerReport::id)
         .map(CompletableFuture::completedFuture)
         .orElseGet(() -> failed(Reason.NO_MAJORITY, "no other member is reachable")));

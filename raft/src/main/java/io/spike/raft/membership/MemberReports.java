@@ -43,28 +43,28 @@ public final class MemberReports {
     return report(name, self.get(), 0);
   }
 
-  public CompletableFuture<List<PeerReport>> ask(Duration timeout) {
+  public CompletableFuture<List<PeerReport>> collect(Duration timeout) {
     List<CompletableFuture<PeerReport>> reports = new ArrayList<>();
     for (Member member : members.inOrder()) {
       PeerClient client = members.client(member.id());
       reports.add(client == null
           ? CompletableFuture.completedFuture(own(member.id()))
-          : ask(client, timeout));
+          : collect(client, timeout));
     }
     return CompletableFuture.allOf(reports.toArray(CompletableFuture[]::new))
         .thenApplyAsync(_ -> reports.stream().map(CompletableFuture::join).toList(), executor);
   }
 
-  private CompletableFuture<PeerReport> ask(PeerClient client, Duration timeout) {
+  private CompletableFuture<PeerReport> collect(PeerClient client, Duration timeout) {
     String name = client.peer();
-    long asked = System.nanoTime();
+    long sentAt = System.nanoTime();
     return client.ask(PeerRpc.Kind.TERM, new byte[0], timeout)
-        .thenApply(content -> report(name, clocks.heard(name, content, asked), System.nanoTime() - asked))
+        .thenApply(content -> report(name, clocks.recordResponse(name, content, sentAt), System.nanoTime() - sentAt))
         .exceptionally(_ -> PeerReport.silent(name, waiting.apply(name).orElse("")));
   }
 
-  static PeerReport report(String id, SelfReport said, long roundTrip) {
-    return new PeerReport(id, true, said.generation(), said.role(), said.term(), said.applied(), said.clock(),
-        roundTrip, said.facts(), "");
+  static PeerReport report(String id, SelfReport selfReport, long roundTrip) {
+    return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(), selfReport.applied(), selfReport.clock(),
+        roundTrip, selfReport.facts(), "");
   }
 }

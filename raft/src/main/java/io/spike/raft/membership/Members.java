@@ -31,12 +31,12 @@ public final class Members implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Members.class);
 
   private final String self;
-  private final List<Member> settled;
+  private final List<Member> configured;
   private final Function<Member, PeerClient> connection;
-  private final Map<String, String> told = new ConcurrentHashMap<>();
+  private final Map<String, String> announced = new ConcurrentHashMap<>();
   private final Map<String, Member> all = new ConcurrentSkipListMap<>();
   private final Map<String, PeerClient> clients = new ConcurrentSkipListMap<>();
-  private final List<Consumer<PeerClient>> greeters = new CopyOnWriteArrayList<>();
+  private final List<Consumer<PeerClient>> listeners = new CopyOnWriteArrayList<>();
 
   /**
    * Starts with the configured members.
@@ -44,11 +44,11 @@ public final class Members implements AutoCloseable {
    * @param self this node's name
    * @param connection creates a client that connects lazily and then looks up {@link #address}
    */
-  public Members(String self, List<Member> settled, Function<Member, PeerClient> connection) {
+  public Members(String self, List<Member> configured, Function<Member, PeerClient> connection) {
     this.self = self;
-    this.settled = List.copyOf(settled);
+    this.configured = List.copyOf(configured);
     this.connection = connection;
-    settled.forEach(this::add);
+    configured.forEach(this::add);
   }
 
   /** A live view of all members by name, including this node. */
@@ -58,7 +58,7 @@ public final class Members implements AutoCloseable {
 
   /** Configured members in their order, followed by those that joined since. */
   public List<Member> inOrder() {
-    List<String> first = settled.stream().map(Member::id).toList();
+    List<String> first = configured.stream().map(Member::id).toList();
     return Stream.concat(first.stream().map(all::get).filter(member -> member != null),
         all.values().stream().filter(member -> !first.contains(member.id()))).toList();
   }
@@ -75,20 +75,20 @@ public final class Members implements AutoCloseable {
 
   /** The current {@code host:port} of the named node, member or not; null if unknown. */
   public @Nullable String address(String name) {
-    String newest = told.get(name);
+    String newest = announced.get(name);
     Member member = all.get(name);
     return newest != null || member == null ? newest : member.raftAddress();
   }
 
-  /** Calls {@code greeter} for every other member, including those that join later. */
-  public void greet(Consumer<PeerClient> greeter) {
-    greeters.add(greeter);
-    clients.values().forEach(greeter);
+  /** Calls {@code listener} for every other member, including those that join later. */
+  public void greet(Consumer<PeerClient> listener) {
+    listeners.add(listener);
+    clients.values().forEach(listener);
   }
 
   /** Records the address that a node announced; returns whether it is a new address of a member. */
   public synchronized boolean moved(String name, String address) {
-    told.put(name, address);
+    announced.put(name, address);
     Member before = all.get(name);
     if (before == null || before.raftAddress().equals(address)) {
       return false;
@@ -103,7 +103,7 @@ public final class Members implements AutoCloseable {
     Set<String> names = now.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new));
     if (!names.contains(self)) {
       // Keep the nodes that can admit this one, or know which node can.
-      settled.forEach(member -> names.add(member.id()));
+      configured.forEach(member -> names.add(member.id()));
     }
     for (Member member : now) {
       if (!all.containsKey(member.id())) {
@@ -111,7 +111,7 @@ public final class Members implements AutoCloseable {
         add(member);
       }
     }
-    settled.stream().filter(member -> names.contains(member.id()) && !all.containsKey(member.id())).forEach(this::add);
+    configured.stream().filter(member -> names.contains(member.id()) && !all.containsKey(member.id())).forEach(this::add);
     for (String name : List.copyOf(all.keySet())) {
       if (!names.contains(name)) {
         LOG.info("node {} is no longer a cluster member", name);
@@ -121,21 +121,21 @@ public final class Members implements AutoCloseable {
   }
 
   private void add(Member member) {
-    String address = told.getOrDefault(member.id(), settled.stream()
+    String address = announced.getOrDefault(member.id(), configured.stream()
         .filter(known -> known.id().equals(member.id())).findFirst().orElse(member).raftAddress());
     all.put(member.id(), new Member(member.id(), address));
     if (!member.id().equals(self)) {
       PeerClient client = connection.apply(member);
       clients.put(member.id(), client);
-      greeters.forEach(greeter -> greeter.accept(client));
+      listeners.forEach(listener -> listener.accept(client));
     }
   }
 
   private void remove(String name) {
     all.remove(name);
-    PeerClient gone = clients.remove(name);
-    if (gone != null) {
-      gone.close();
+    PeerClient removed = clients.remove(name);
+    if (removed != null) {
+      removed.close();
     }
   }
 

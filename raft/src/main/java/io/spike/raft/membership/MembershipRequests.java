@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class MembershipRequests {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipRequests.class);
-  private static final Duration ASK = Duration.ofSeconds(1);
+  private static final Duration RPC_TIMEOUT = Duration.ofSeconds(1);
 
   private final String self;
   private final Changes changes;
@@ -56,46 +56,46 @@ public final class MembershipRequests {
   }
 
   public CompletableFuture<List<Newcomer>> newcomers(Duration timeout) {
-    List<CompletableFuture<Newcomer>> asked = newcomers.all().stream()
-        .filter(said -> !members.all().containsKey(said.who().name()) || isOutside(said.who()))
-        .map(said -> visit(said, timeout)).toList();
-    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-        .thenApplyAsync(_ -> asked.stream().map(CompletableFuture::join).toList(), executor);
+    List<CompletableFuture<Newcomer>> responses = newcomers.all().stream()
+        .filter(announcement -> !members.all().containsKey(announcement.node().name()) || isOutside(announcement.node()))
+        .map(announcement -> probe(announcement, timeout)).toList();
+    return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+        .thenApplyAsync(_ -> responses.stream().map(CompletableFuture::join).toList(), executor);
   }
 
   /** A node that appears only in the settings is not a Raft member. */
-  private boolean isOutside(PeerName who) {
+  private boolean isOutside(PeerName node) {
     return changes.group().voters().current().stream()
-        .noneMatch(voter -> PeerName.parse(voter).name().equals(who.name()));
+        .noneMatch(voter -> PeerName.parse(voter).name().equals(node.name()));
   }
 
-  private CompletableFuture<Newcomer> visit(Newcomers.Announcement said, Duration timeout) {
-    Member member = new Member(said.who().name(), said.address());
-    long asked = System.nanoTime();
-    return ask(member, PeerRpc.Kind.TERM, timeout)
-        .thenApply(content -> MemberReports.report(member.id(), SelfReport.decode(content), System.nanoTime() - asked))
+  private CompletableFuture<Newcomer> probe(Newcomers.Announcement announcement, Duration timeout) {
+    Member member = new Member(announcement.node().name(), announcement.address());
+    long sentAt = System.nanoTime();
+    return send(member, PeerRpc.Kind.TERM, timeout)
+        .thenApply(content -> MemberReports.report(member.id(), SelfReport.decode(content), System.nanoTime() - sentAt))
         .exceptionally(_ -> PeerReport.silent(member.id(), ""))
-        .thenApply(report -> new Newcomer(member, said.admitted(), report));
+        .thenApply(report -> new Newcomer(member, announcement.admitted(), report));
   }
 
-  private CompletableFuture<byte[]> ask(Member member, PeerRpc.Kind kind, Duration timeout) {
+  private CompletableFuture<byte[]> send(Member member, PeerRpc.Kind kind, Duration timeout) {
     PeerClient client = connection.apply(member);
     return client.ask(kind, new byte[0], timeout).whenCompleteAsync((_, _) -> client.close(), executor);
   }
 
   /** Adds a node that an operator has admitted; does nothing if this node is not responsible or it is too early. */
-  public void announced(Newcomers.Announcement said) {
-    if (!said.admitted() || !changes.group().leads() || !isOutside(said.who()) || changes.underWay().isPresent()
-        || changes.hasLeft(said.who())) {
+  public void onAnnouncement(Newcomers.Announcement announcement) {
+    if (!announcement.admitted() || !changes.group().leads() || !isOutside(announcement.node()) || changes.inProgress().isPresent()
+        || changes.hasLeft(announcement.node())) {
       return;
     }
-    changes.look(changes.group().committed()).thenCompose(view -> {
-      Optional<String> no = ChangeRules.mayAdd(said.who(), view);
-      return no.isPresent()
-          ? Changes.refused(no.get())
-          : changes.begin("adding node " + said.who() + " at " + said.address(), null, said.who(), said.address());
+    changes.collectView(changes.group().committed()).thenCompose(view -> {
+      Optional<String> refusal = ChangeRules.mayAdd(announcement.node(), view);
+      return refusal.isPresent()
+          ? Changes.refused(refusal.get())
+          : changes.begin("adding node " + announcement.node() + " at " + announcement.address(), null, announcement.node(), announcement.address());
     }).exceptionally(error -> {
-      LOG.info("node {} has not joined yet: {}", said.who(), error.getMessage());
+      LOG.info("node {} has not joined yet: {}", announcement.node(), error.getMessage());
       return new byte[0];
     });
   }
@@ -106,68 +106,68 @@ public final class MembershipRequests {
    * @return one UTF-8 sentence on why it was refused; empty if it is done or in progress. Fails with {@link
    *     UnavailableException} if this node is not the leader
    */
-  public CompletableFuture<byte[]> order(byte[] content) {
-    Optional<MembershipRequest> order = MembershipRequest.decode(content);
-    if (order.isEmpty()) {
+  public CompletableFuture<byte[]> handle(byte[] content) {
+    Optional<MembershipRequest> decoded = MembershipRequest.decode(content);
+    if (decoded.isEmpty()) {
       return Changes.refused("malformed membership request");
     }
-    MembershipRequest wanted = order.get();
-    return switch (wanted.kind()) {
-      case ADD -> look().thenCompose(view -> add(wanted, view));
-      case REMOVE -> look().thenCompose(view -> remove(wanted, view));
-      case LEAD -> lead(wanted.node());
+    MembershipRequest request = decoded.get();
+    return switch (request.kind()) {
+      case ADD -> collectView().thenCompose(view -> add(request, view));
+      case REMOVE -> collectView().thenCompose(view -> remove(request, view));
+      case LEAD -> transferTo(request.node());
     };
   }
 
-  private CompletableFuture<ChangeRules.View> look() {
-    return changes.look(changes.group().committed());
+  private CompletableFuture<ChangeRules.View> collectView() {
+    return changes.collectView(changes.group().committed());
   }
 
-  private CompletableFuture<byte[]> lead(String node) {
+  private CompletableFuture<byte[]> transferTo(String node) {
     if (members.client(node) == null && !node.equals(self)) {
-      return answer("node '" + node + "' is not a member");
+      return respond("node '" + node + "' is not a member");
     }
-    Optional<String> busy = changes.underWay();
+    Optional<String> busy = changes.inProgress();
     if (busy.isPresent()) {
-      return answer("cannot transfer leadership while a membership change is in progress: " + busy.get());
+      return respond("cannot transfer leadership while a membership change is in progress: " + busy.get());
     }
     if (node.equals(self) && changes.group().leads()) {
-      return answer("");
+      return respond("");
     }
-    return look().thenCompose(view -> ChangeRules.mayLead(node, view).map(MembershipRequests::answer)
+    return collectView().thenCompose(view -> ChangeRules.checkTransfer(node, view).map(MembershipRequests::respond)
         .orElseGet(() -> transferLeadership.apply(node).thenApply(_ -> new byte[0])));
   }
 
-  private CompletableFuture<byte[]> add(MembershipRequest order, ChangeRules.View view) {
-    String name = order.node();
-    Optional<String> no = ChangeRules.mayAdd(new PeerName(name, 0), view);
-    Optional<Newcomers.Announcement> said = newcomers.find(name);
-    if (no.isPresent()) {
-      return answer(no.get());
+  private CompletableFuture<byte[]> add(MembershipRequest request, ChangeRules.View view) {
+    String name = request.node();
+    Optional<String> refusal = ChangeRules.mayAdd(new PeerName(name, 0), view);
+    Optional<Newcomers.Announcement> announcement = newcomers.find(name);
+    if (refusal.isPresent()) {
+      return respond(refusal.get());
     }
-    if (said.isEmpty()) {
-      return answer("node '" + name + "' has not requested to join; start it first");
+    if (announcement.isEmpty()) {
+      return respond("node '" + name + "' has not requested to join; start it first");
     }
-    Member member = new Member(name, said.get().address());
-    return ask(member, order.trial() ? PeerRpc.Kind.TERM : PeerRpc.Kind.ADMIT, ASK).thenApply(_ -> new byte[0])
-        .exceptionallyCompose(_ -> answer("node " + name
+    Member member = new Member(name, announcement.get().address());
+    return send(member, request.dryRun() ? PeerRpc.Kind.TERM : PeerRpc.Kind.ADMIT, RPC_TIMEOUT).thenApply(_ -> new byte[0])
+        .exceptionallyCompose(_ -> respond("node " + name
             + " requested to join but is unreachable at its advertised address " + member.raftAddress()));
   }
 
-  private CompletableFuture<byte[]> remove(MembershipRequest order, ChangeRules.View view) {
-    Optional<String> no = ChangeRules.mayRemove(order.node(), view).or(changes::underWay);
-    if (no.isPresent() || order.trial()) {
-      return answer(no.orElse(""));
+  private CompletableFuture<byte[]> remove(MembershipRequest request, ChangeRules.View view) {
+    Optional<String> refusal = ChangeRules.mayRemove(request.node(), view).or(changes::inProgress);
+    if (refusal.isPresent() || request.dryRun()) {
+      return respond(refusal.orElse(""));
     }
-    if (order.node().equals(self)) {
+    if (request.node().equals(self)) {
       // The request is retried on the next leader.
       return transferLeadership.apply(null).thenCompose(_ -> Changes.refused("this node is no longer the leader"));
     }
-    PeerName leaves = view.voter(order.node()).orElseThrow();
-    return changes.begin("removing node " + leaves, leaves, null, "");
+    PeerName leaving = view.voter(request.node()).orElseThrow();
+    return changes.begin("removing node " + leaving, leaving, null, "");
   }
 
-  private static CompletableFuture<byte[]> answer(String message) {
+  private static CompletableFuture<byte[]> respond(String message) {
     return CompletableFuture.completedFuture(message.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 public final class Newcomers {
 
   /** A node is considered gone this long after its last announcement. */
-  private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /**
    * A node's identity and address. Wire format: u8 whether it is admitted, u16 length of the name, its name as {@link
@@ -27,13 +27,13 @@ public final class Newcomers {
    * @param address the {@code host:port} at which its peers reach it
    * @param admitted whether an operator has admitted it
    */
-  public record Announcement(PeerName who, String address, boolean admitted) {
+  public record Announcement(PeerName node, String address, boolean admitted) {
 
     public byte[] encode() {
-      byte[] name = who.toString().getBytes(StandardCharsets.UTF_8);
-      byte[] place = address.getBytes(StandardCharsets.UTF_8);
-      return ByteBuffer.allocate(1 + Short.BYTES + name.length + place.length).put((byte) (admitted ? 1 : 0))
-          .putShort((short) name.length).put(name).put(place).array();
+      byte[] name = node.toString().getBytes(StandardCharsets.UTF_8);
+      byte[] addressBytes = address.getBytes(StandardCharsets.UTF_8);
+      return ByteBuffer.allocate(1 + Short.BYTES + name.length + addressBytes.length).put((byte) (admitted ? 1 : 0))
+          .putShort((short) name.length).put(name).put(addressBytes).array();
     }
 
     /** Reads what {@link #encode} wrote; throws {@link UnavailableException} for anything else. */
@@ -43,35 +43,35 @@ public final class Newcomers {
         boolean admitted = in.get() == 1;
         byte[] name = new byte[in.getShort()];
         in.get(name);
-        byte[] place = new byte[in.remaining()];
-        in.get(place);
+        byte[] addressBytes = new byte[in.remaining()];
+        in.get(addressBytes);
         return new Announcement(PeerName.parse(new String(name, StandardCharsets.UTF_8)),
-            new String(place, StandardCharsets.UTF_8), admitted);
+            new String(addressBytes, StandardCharsets.UTF_8), admitted);
       } catch (RuntimeException _) {
         throw new UnavailableException(Reason.NOT_LEADER, "malformed join announcement");
       }
     }
   }
 
-  private record Heard(Announcement said, long at) {}
+  private record Received(Announcement announcement, long at) {}
 
-  private final Map<String, Heard> heard = new ConcurrentSkipListMap<>();
+  private final Map<String, Received> received = new ConcurrentSkipListMap<>();
 
-  public void heard(Announcement said) {
-    heard.put(said.who().name(), new Heard(said, System.nanoTime()));
+  public void record(Announcement announcement) {
+    received.put(announcement.node().name(), new Received(announcement, System.nanoTime()));
   }
 
   /** The named node's recent announcement; empty if there is none. */
   public Optional<Announcement> find(String name) {
-    return Optional.ofNullable(heard.get(name)).filter(Newcomers::isNew).map(Heard::said);
+    return Optional.ofNullable(received.get(name)).filter(Newcomers::isRecent).map(Received::announcement);
   }
 
   /** All recent announcements, sorted by name. */
   public List<Announcement> all() {
-    return heard.values().stream().filter(Newcomers::isNew).map(Heard::said).toList();
+    return received.values().stream().filter(Newcomers::isRecent).map(Received::announcement).toList();
   }
 
-  private static boolean isNew(Heard one) {
-    return System.nanoTime() - one.at < FORGET_NANOS;
+  private static boolean isRecent(Received one) {
+    return System.nanoTime() - one.at < MAX_AGE_NANOS;
   }
 }

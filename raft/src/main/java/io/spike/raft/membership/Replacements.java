@@ -28,11 +28,11 @@ public final class Replacements {
 
   private static final Logger LOG = LoggerFactory.getLogger(Replacements.class);
   /** Requesters retry every second; one is considered to have given up this long after its last request. */
-  private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final String NO_LEADER = "no leader has responded yet";
 
-  private record Noted(String text, long at) {}
+  private record WaitReason(String text, long at) {}
 
   /**
    * A waiting requester.
@@ -41,13 +41,13 @@ public final class Replacements {
    * @param at the time of that request, by {@link System#nanoTime}
    * @param end the end of the log at that time
    */
-  private record Asked(PeerName who, long term, long at, long end) {}
+  private record Requester(PeerName node, long term, long at, long end) {}
 
   private final Changes changes;
   private final LeaderView group;
   private final BooleanSupplier blank;
-  private final Map<String, Noted> noted = new ConcurrentHashMap<>();
-  private final Map<String, Asked> asking = new ConcurrentHashMap<>();
+  private final Map<String, WaitReason> waitReasons = new ConcurrentHashMap<>();
+  private final Map<String, Requester> requesters = new ConcurrentHashMap<>();
 
   /** @param blank whether nothing was ever written to the group, so that a late node has missed nothing */
   public Replacements(Changes changes, BooleanSupplier blank) {
@@ -58,8 +58,8 @@ public final class Replacements {
 
   /** One sentence on why the named node is waiting to be replaced; empty if it has not asked recently. */
   public Optional<String> waiting(String name) {
-    return Optional.ofNullable(noted.get(name)).filter(note -> System.nanoTime() - note.at < FORGET_NANOS)
-        .map(Noted::text);
+    return Optional.ofNullable(waitReasons.get(name)).filter(reason -> System.nanoTime() - reason.at < MAX_AGE_NANOS)
+        .map(WaitReason::text);
   }
 
   /**
@@ -73,10 +73,10 @@ public final class Replacements {
     } catch (UnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
-    Optional<PeerName> known = voter(group.voters().current(), request.who().name());
+    Optional<PeerName> known = voter(group.voters().current(), request.node().name());
     if (!group.leads()) {
       if (known.isPresent()) {
-        note(request, NO_LEADER);
+        recordRefusal(request, NO_LEADER);
       }
       return Changes.refused("this node is not the leader");
     }
@@ -97,9 +97,9 @@ public final class Replacements {
    * UnavailableException}.
    */
   public CompletableFuture<byte[]> giveUp(byte[] content) {
-    return decide(content, this::mayHold, ChangeRules::mayGiveUp, (request, view) -> {
-      int next = ChangeRules.next(request.who(), view);
-      LOG.warn("approved replacing node {} with generation {}: {}", request.who(), next, request.reason());
+    return decide(content, this::lastIndexHeldBy, ChangeRules::mayGiveUp, (request, view) -> {
+      int next = ChangeRules.next(request.node(), view);
+      LOG.warn("approved replacing node {} with generation {}: {}", request.node(), next, request.reason());
       return generation(next);
     });
   }
@@ -107,7 +107,7 @@ public final class Replacements {
   /** Starts replacing the requester's predecessor with the requester; fails with {@link UnavailableException}. */
   public CompletableFuture<byte[]> join(byte[] content) {
     try {
-      String name = AdmissionRequest.decode(content).who().name();
+      String name = AdmissionRequest.decode(content).node().name();
       if (voter(group.voters().current(), name).isEmpty()) {
         // Nodes without a predecessor also ask, since they cannot know; refuse without querying the members.
         return Changes.refused("node '" + name + "' is not a member");
@@ -116,9 +116,9 @@ public final class Replacements {
       return CompletableFuture.failedFuture(e);
     }
     return decide(content, _ -> group.committed(), ChangeRules::mayJoin, (request, view) -> {
-      PeerName old = voter(group.voters().current(), request.who().name()).orElseThrow();
-      CompletableFuture<byte[]> change = changes.begin("node " + request.who() + " is replacing " + old, old,
-          request.who(), changes.address(request.who().name()).orElseThrow());
+      PeerName old = voter(group.voters().current(), request.node().name()).orElseThrow();
+      CompletableFuture<byte[]> change = changes.begin("node " + request.node() + " is replacing " + old, old,
+          request.node(), changes.address(request.node().name()).orElseThrow());
       // The change lasts until the requester has caught up, but a refusal is known immediately.
       return change.isDone() ? change : CompletableFuture.completedFuture(new byte[0]);
     });
@@ -129,21 +129,21 @@ public final class Replacements {
    * while the requester waits, since a follower that slightly lags a busy leader would never reach a moving target.
    * Later entries were committed without the requester, which has not responded to this leader since.
    */
-  private long mayHold(PeerName who) {
+  private long lastIndexHeldBy(PeerName node) {
     long term = group.term();
     // Order matters: later responses are detected, and earlier ones are covered by the log's end.
     long now = System.nanoTime();
-    Asked fresh = new Asked(who, term, now, group.end());
-    if (changes.address(who.name()).isEmpty()) {
+    Requester fresh = new Requester(node, term, now, group.end());
+    if (changes.address(node.name()).isEmpty()) {
       return fresh.end;
     }
-    return asking.compute(who.name(), (_, before) -> before != null && before.who.equals(who) && before.term == term
-        && silentSince(before) ? before : fresh).end;
+    return requesters.compute(node.name(), (_, before) -> before != null && before.node.equals(node) && before.term == term
+        && isSilentSince(before) ? before : fresh).end;
   }
 
-  private boolean silentSince(Asked asked) {
-    Optional<PeerName> voter = voter(group.voters().current(), asked.who.name());
-    return voter.isPresent() && group.silence(voter.get()).orElse(0) > System.nanoTime() - asked.at;
+  private boolean isSilentSince(Requester requester) {
+    Optional<PeerName> voter = voter(group.voters().current(), requester.node.name());
+    return voter.isPresent() && group.silence(voter.get()).orElse(0) > System.nanoTime() - requester.at;
   }
 
   private static Optional<PeerName> voter(Set<String> voters, String name) {
@@ -159,24 +159,24 @@ public final class Replacements {
     } catch (UnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
-    AdmissionRequest heard = request;
-    note(heard, NO_LEADER);
+    AdmissionRequest decoded = request;
+    recordRefusal(decoded, NO_LEADER);
     if (!group.leads()) {
       return Changes.refused("this node is not the leader");
     }
-    return changes.look(needed.applyAsLong(heard.who())).thenCompose(view -> {
-      Optional<String> no = rule.apply(heard.who(), view);
-      if (no.isPresent()) {
-        note(heard, no.get());
-        return Changes.refused(no.get());
+    return changes.collectView(needed.applyAsLong(decoded.node())).thenCompose(view -> {
+      Optional<String> refusal = rule.apply(decoded.node(), view);
+      if (refusal.isPresent()) {
+        recordRefusal(decoded, refusal.get());
+        return Changes.refused(refusal.get());
       }
-      return consent.apply(heard, view);
+      return consent.apply(decoded, view);
     });
   }
 
-  private void note(AdmissionRequest request, String answer) {
-    noted.put(request.who().name(),
-        new Noted("requested replacement because " + request.reason() + "; waiting because " + answer,
+  private void recordRefusal(AdmissionRequest request, String refusal) {
+    waitReasons.put(request.node().name(),
+        new WaitReason("requested replacement because " + request.reason() + "; waiting because " + refusal,
             System.nanoTime()));
   }
 }

@@ -7,9 +7,9 @@ import java.util.Optional;
  * An operator's membership request. Wire format: u8 kind, u8 dry-run flag, the node's name.
  *
  * @param node its name
- * @param trial whether this is a dry run, which reports a refusal but changes nothing
+ * @param dryRun whether this is a dry run, which reports a refusal but changes nothing
  */
-public record MembershipRequest(Kind kind, String node, boolean trial) {
+public record MembershipRequest(Kind kind, String node, boolean dryRun) {
 
   /** The requested change; the order is part of the wire format. */
   public enum Kind {
@@ -21,15 +21,15 @@ public record MembershipRequest(Kind kind, String node, boolean trial) {
     LEAD
   }
 
-  public MembershipRequest asTrial(boolean only) {
-    return new MembershipRequest(kind, node, only);
+  public MembershipRequest asTrial(boolean value) {
+    return new MembershipRequest(kind, node, value);
   }
 
   public byte[] encode() {
     byte[] name = node.getBytes(StandardCharsets.UTF_8);
     byte[] all = new byte[2 + name.length];
     all[0] = (byte) kind.ordinal();
-    all[1] = (byte) (trial ? 1 : 0);
+    all[1] = (byte) (dryRun ? 1 : 0);
     System.arraycopy(name, 0, all, 2, name.length);
     return all;
   }

@@ -25,8 +25,8 @@ public record TransferCandidates(ToIntFunction<PeerReport> fitness) {
    * there is none.
    */
   public Optional<PeerReport> best(List<PeerReport> peers) {
-    long most = peers.stream().mapToLong(PeerReport::applied).max().orElse(0);
-    return peers.stream().filter(peer -> peer.applied() + CAUGHT_UP >= most)
+    long maxApplied = peers.stream().mapToLong(PeerReport::applied).max().orElse(0);
+    return peers.stream().filter(peer -> peer.applied() + CAUGHT_UP >= maxApplied)
         .max(Comparator.comparingInt(fitness).thenComparingLong(PeerReport::applied));
   }
 }

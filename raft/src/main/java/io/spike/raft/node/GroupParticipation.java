@@ -71,7 +71,7 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
 
   @Override
   public boolean installing() {
-    return install.underWay();
+    return install.isInProgress();
   }
 
   @Override
@@ -96,11 +96,11 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
     if (client == null) {
       return noLeader("node " + peer + " has no known address");
     }
-    long asked = System.nanoTime();
+    long sentAt = System.nanoTime();
     return client.ask(PeerRpc.Kind.TERM, new byte[0], timeout).thenCompose(content -> {
-      SelfReport said = clockRounds.heard(voter.name(), content, asked);
-      return said.generation() == voter.generation()
-          ? CompletableFuture.completedFuture(said.term())
+      SelfReport report = clockRounds.recordResponse(voter.name(), content, sentAt);
+      return report.generation() == voter.generation()
+          ? CompletableFuture.completedFuture(report.term())
           : noLeader("node " + peer + " was replaced");
     });
   }

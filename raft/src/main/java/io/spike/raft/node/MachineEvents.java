@@ -29,8 +29,8 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
   private final AppliedWaiters waiters;
   private final Batcher batcher;
   private final SnapshotInstall install;
-  private final EmptyStartCheck lone;
-  private final Supplier<SelfCheck> watch;
+  private final EmptyStartCheck emptyStart;
+  private final Supplier<SelfCheck> selfCheck;
   private final BooleanSupplier closing;
   private final Executor executor;
 
@@ -41,7 +41,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
    * @param closing whether this node is shutting down deliberately
    */
   public MachineEvents(Path directory, Supplier<RatisGroup> group, Members members, AppliedWaiters waiters,
-      Batcher batcher, SnapshotInstall install, EmptyStartCheck lone, Supplier<SelfCheck> watch,
+      Batcher batcher, SnapshotInstall install, EmptyStartCheck emptyStart, Supplier<SelfCheck> selfCheck,
       BooleanSupplier closing,
       Executor executor) {
     this.directory = directory;
@@ -50,8 +50,8 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
     this.waiters = waiters;
     this.batcher = batcher;
     this.install = install;
-    this.lone = lone;
-    this.watch = watch;
+    this.emptyStart = emptyStart;
+    this.selfCheck = selfCheck;
     this.closing = closing;
     this.executor = executor;
   }
@@ -73,7 +73,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
 
   @Override
   public void leads(PeerName leader) {
-    install.leads(leader.name());
+    install.onLeader(leader.name());
     // Otherwise proposals would keep waiting for an unresponsive old leader long after its successor is known.
     members.clients().forEach((peer, client) -> {
       if (!peer.equals(leader.name())) {
@@ -92,7 +92,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
 
   @Override
   public void configured(Collection<Member> now) {
-    lone.configured(now);
+    emptyStart.onConfiguration(now);
     members.configured(now);
   }
 
@@ -105,7 +105,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
   public void shutDown(boolean wholeServer) {
     if (!closing.getAsBoolean()) {
       // Not on Ratis' thread: this asks the peers for the reason.
-      executor.execute(() -> watch.get().end(
+      executor.execute(() -> selfCheck.get().halt(
           "Ratis shut down " + (wholeServer ? "its server" : "the group") + " in " + directory, "unexpected shutdown"));
     }
   }

@@ -37,13 +37,13 @@ import java.util.function.Supplier;
  * @param executor runs blocking work
  */
 public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path log, Batcher batcher, Reads reads,
-    ApplicationRpc upper, RatisGroup group, Members members, Newcomers newcomers, MembershipRequests orders,
+    ApplicationRpc applicationRpc, RatisGroup group, Members members, Newcomers newcomers, MembershipRequests membershipRequests,
     Joining joining,
-    EmptyStartCheck lone, HistoryExchange histories,
+    EmptyStartCheck emptyStart, HistoryExchange histories,
     Replacements replacements, LeaderWatch leaderWatch, BooleanSupplier closing, Executor executor) {
 
   /** Handles one request; does not block, and fails with {@link UnavailableException}. */
-  public CompletableFuture<byte[]> answer(PeerRpc.Kind kind, byte[] content) {
+  public CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] content) {
     if (closing.getAsBoolean()) {
       return CompletableFuture
           .failedFuture(new UnavailableException(Reason.CLOSED, "node " + settings.self() + " is shutting down"));
@@ -51,7 +51,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
     return switch (kind) {
       case TERM -> CompletableFuture.completedFuture(self.get().encode());
       case PROPOSE -> batcher.submit(content);
-      case READABLE -> reads.readable(content);
+      case READ_INDEX -> reads.handleReadIndex(content);
       case NUDGE -> {
         batcher.nudge();
         yield CompletableFuture.completedFuture(new byte[0]);
@@ -59,30 +59,30 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
       case GIVE_UP -> replacements.giveUp(content);
       case JOIN -> replacements.join(content);
       case BEGIN -> replacements.begin(content);
-      case ANNOUNCE -> CompletableFuture.supplyAsync(() -> announced(content), executor);
-      case ADMIT -> CompletableFuture.supplyAsync(this::admitted, executor);
-      case ORDER -> orders.order(content);
+      case ANNOUNCE -> CompletableFuture.supplyAsync(() -> onAnnouncement(content), executor);
+      case ADMIT -> CompletableFuture.supplyAsync(this::admit, executor);
+      case MEMBERSHIP -> membershipRequests.handle(content);
       case VOTERS -> CompletableFuture.supplyAsync(this::agreedVoters, executor);
       case HISTORY -> CompletableFuture.supplyAsync(() -> histories.respond(content), executor);
       case HOLD -> leaderWatch.hold();
-      case GONE -> CompletableFuture.supplyAsync(() -> leaderWatch.find(content), executor);
-      case ABOVE -> upper.answer(content);
-      case TASK -> upper.perform(content);
+      case GONE -> CompletableFuture.supplyAsync(() -> leaderWatch.handleSuspicion(content), executor);
+      case APPLICATION -> applicationRpc.handleBroadcast(content);
+      case TASK -> applicationRpc.handleTask(content);
     };
   }
 
-  private byte[] announced(byte[] content) {
+  private byte[] onAnnouncement(byte[] content) {
     try {
-      Newcomers.Announcement said = Newcomers.Announcement.decode(content);
-      if (isReplaced(said.who())) {
+      Newcomers.Announcement announcement = Newcomers.Announcement.decode(content);
+      if (isReplaced(announcement.node())) {
         return agreedVoters();
       }
-      lone.called(said);
-      newcomers.heard(said);
-      if (members.moved(said.who().name(), said.address())) {
-        group.reconnect(said.who());
+      emptyStart.onAnnouncement(announcement);
+      newcomers.record(announcement);
+      if (members.moved(announcement.node().name(), announcement.address())) {
+        group.reconnect(announcement.node());
       }
-      orders.announced(said);
+      membershipRequests.onAnnouncement(announcement);
       return agreedVoters();
     } catch (UnavailableException e) {
       throw new CompletionException(e);
@@ -90,12 +90,12 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
   }
 
   /** Whether it is a restarted old copy whose successor has taken its name at another address. */
-  private boolean isReplaced(PeerName who) {
+  private boolean isReplaced(PeerName node) {
     return group.voters().current().stream().map(PeerName::parse)
-        .anyMatch(voter -> voter.name().equals(who.name()) && voter.generation() > who.generation());
+        .anyMatch(voter -> voter.name().equals(node.name()) && voter.generation() > node.generation());
   }
 
-  private byte[] admitted() {
+  private byte[] admit() {
     try {
       joining.admit();
       return new byte[0];

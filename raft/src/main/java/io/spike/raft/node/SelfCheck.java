@@ -44,7 +44,7 @@ public final class SelfCheck {
   private final Joining joining;
   private final MetaFileCopy metaFileCopy;
   private final BooleanSupplier closing;
-  private final AtomicBoolean ending = new AtomicBoolean();
+  private final AtomicBoolean halting = new AtomicBoolean();
 
   /**
    * Checks nothing yet.
@@ -71,12 +71,12 @@ public final class SelfCheck {
   }
 
   /** Runs one check; may block for seconds, while later calls proceed. */
-  public void look() {
+  public void run() {
     if (closing.getAsBoolean()) {
       return;
     }
-    if (!group.alive()) {
-      end("Ratis has shut down in " + settings.directory(), "the Raft server is not running");
+    if (!group.isAlive()) {
+      halt("Ratis has shut down in " + settings.directory(), "the Raft server is not running");
       return;
     }
     if (stuckFollower.look(group.roleInfo())) {
@@ -85,20 +85,20 @@ public final class SelfCheck {
           new IllegalStateException("no contact with a leader and no election for " + StuckFollower.LOOKS + " s"));
       return;
     }
-    tellOthers();
+    announceAddress();
     if (group.leads()) {
       clockSkewTransfer.look(group.term(), peers, transfer);
     }
     snapshots.watch();
-    recallSnapshot();
+    installFetchedSnapshot();
     copyMetaFiles();
     // Last, because closing a dead connection blocks for seconds.
     silentFollowers.check(group.roleInfo()).forEach(group::reconnect);
   }
 
-  private void recallSnapshot() {
+  private void installFetchedSnapshot() {
     try {
-      install.look(group);
+      install.remindIfWaiting(group);
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot install a downloaded snapshot: {}", e.getMessage());
     }
@@ -107,16 +107,16 @@ public final class SelfCheck {
   /** Saves a copy of the current term and vote. */
   public void copyMetaFiles() {
     try {
-      metaFileCopy.take();
+      metaFileCopy.save();
     } catch (IOException e) {
       // The next check retries.
       LOG.debug("cannot back up the term and vote in {}: {}", log, e.getMessage());
     }
   }
 
-  private void tellOthers() {
+  private void announceAddress() {
     try {
-      joining.look();
+      joining.announce();
     } catch (IOException e) {
       LOG.warn("cannot announce this node's address: {}", e.getMessage());
     }
@@ -128,11 +128,11 @@ public final class SelfCheck {
    *
    * @param message the message to use if no peer reports that this node was removed
    */
-  public void end(String message, String cause) {
-    if (!ending.compareAndSet(false, true)) {
+  public void halt(String message, String cause) {
+    if (!halting.compareAndSet(false, true)) {
       return;
     }
-    Optional<String> removed = joining.removed();
+    Optional<String> removed = joining.removalReason();
     if (removed.isPresent()) {
       try {
         Marker.removed(settings).set(removed.get());

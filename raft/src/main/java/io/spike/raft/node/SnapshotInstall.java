@@ -30,14 +30,14 @@ public final class SnapshotInstall {
   /** Index of a fetched snapshot that the replica has not reached yet. */
   private volatile long fetched = -1;
   /** The parameters of the latest request: the leader, if known, and where its log begins. */
-  private volatile @Nullable String asker;
+  private volatile @Nullable String requestingLeader;
   private volatile long firstInLeadersLog;
   /**
    * The leadership under which a fetched snapshot was waiting at the last check, and under which Ratis was last
    * reminded; guarded by this.
    */
   private RatisGroup.@Nullable Leadership waited;
-  private RatisGroup.@Nullable Leadership recalled;
+  private RatisGroup.@Nullable Leadership reminded;
 
   /** @param waiters notified that the replica will not advance meanwhile */
   public SnapshotInstall(SnapshotFetcher fetcher, Replica replica, AppliedWaiters waiters) {
@@ -54,7 +54,7 @@ public final class SnapshotInstall {
    * @param peers in the order in which to try them, the leader first
    */
   public CompletableFuture<RaftPosition> begin(long firstInLog, @Nullable String leader, List<String> peers) {
-    asker = leader;
+    requestingLeader = leader;
     firstInLeadersLog = firstInLog;
     CompletableFuture<RaftPosition> done = new CompletableFuture<>();
     Thread fetch = Thread.ofVirtual().name("raft-fetch").unstarted(() -> {
@@ -80,12 +80,12 @@ public final class SnapshotInstall {
   }
 
   /** Whether the replica is about to be replaced, so it will not advance and must not be waited for. */
-  public boolean underWay() {
+  public boolean isInProgress() {
     return fetching != null || replica.applied().index() < fetched;
   }
 
-  public boolean dropRemains() throws IOException {
-    if (underWay() || !files.tryLock()) {
+  public boolean deleteLeftovers() throws IOException {
+    if (isInProgress() || !files.tryLock()) {
       return false;
     }
     try {
@@ -97,8 +97,8 @@ public final class SnapshotInstall {
   }
 
   /** Cancels a fetch that a node other than {@code leader} requested. Does not block. */
-  public void leads(String leader) {
-    if (!leader.equals(asker)) {
+  public void onLeader(String leader) {
+    if (!leader.equals(requestingLeader)) {
       interrupt();
     }
   }
@@ -107,13 +107,13 @@ public final class SnapshotInstall {
    * Reminds Ratis of a fetched snapshot that has been waiting under the same leader since the last check. Call every
    * second.
    */
-  public synchronized void look(RatisGroup group) throws IOException {
+  public synchronized void remindIfWaiting(RatisGroup group) throws IOException {
     RatisGroup.Leadership now = group.leadership();
     boolean waits = fetching == null && replica.applied().index() < fetched;
     // Only once per leadership, since Ratis treats it as a sign that the leader is alive.
-    if (waits && now != null && now.equals(waited) && !now.equals(recalled)) {
-      recalled = now;
-      group.takeOver(now, firstInLeadersLog);
+    if (waits && now != null && now.equals(waited) && !now.equals(reminded)) {
+      reminded = now;
+      group.installFetchedSnapshot(now, firstInLeadersLog);
     }
     waited = waits ? now : null;
   }

@@ -66,9 +66,9 @@ public final class AddressBook implements AutoCloseable {
     BOOKS.put(number, this);
   }
 
-  /** The gRPC target that resolves to this node's current address, or to {@code otherwise} while that is unknown. */
-  public String target(String node, String otherwise) {
-    return SCHEME + "://" + number + "/" + node + "/" + URLEncoder.encode(otherwise, StandardCharsets.UTF_8);
+  /** The gRPC target that resolves to this node's current address, or to {@code fallback} while that is unknown. */
+  public String target(String node, String fallback) {
+    return SCHEME + "://" + number + "/" + node + "/" + URLEncoder.encode(fallback, StandardCharsets.UTF_8);
   }
 
   /** Existing connections stay open. */
@@ -77,8 +77,8 @@ public final class AddressBook implements AutoCloseable {
     BOOKS.remove(number);
   }
 
-  private List<EquivalentAddressGroup> lookUp(String node, String otherwise) throws UnknownHostException {
-    String address = Objects.requireNonNullElse(addresses.apply(node), otherwise);
+  private List<EquivalentAddressGroup> lookUp(String node, String fallback) throws UnknownHostException {
+    String address = Objects.requireNonNullElse(addresses.apply(node), fallback);
     try {
       List<EquivalentAddressGroup> found = resolve(address);
       unresolved.remove(address);
@@ -128,19 +128,19 @@ public final class AddressBook implements AutoCloseable {
   private static final class Resolver extends NameResolver {
     private final String book;
     private final String node;
-    private final String otherwise;
+    private final String fallback;
     private final Semaphore requests = new Semaphore(1);
     private volatile boolean stopped;
 
-    Resolver(String book, String node, String otherwise) {
+    Resolver(String book, String node, String fallback) {
       this.book = book;
       this.node = node;
-      this.otherwise = otherwise;
+      this.fallback = fallback;
     }
 
     @Override
     public String getServiceAuthority() {
-      return otherwise;
+      return fallback;
     }
 
     @Override
@@ -164,8 +164,8 @@ public final class AddressBook implements AutoCloseable {
         }
         try {
           List<EquivalentAddressGroup> found = addresses == null
-              ? resolve(otherwise)
-              : addresses.lookUp(node, otherwise);
+              ? resolve(fallback)
+              : addresses.lookUp(node, fallback);
           // Earlier addresses stay at the end of the list, or a stale DNS cache would make gRPC close a working connection.
           List<EquivalentAddressGroup> next = requested
               ? found

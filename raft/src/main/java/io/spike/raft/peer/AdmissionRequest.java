@@ -9,16 +9,16 @@ import java.nio.charset.StandardCharsets;
  * A request to the leader from a node that must not, or does not yet, participate. Wire format: i32 generation, u8
  * length of the name, name, reason, both UTF-8.
  *
- * @param who the node to be replaced or admitted
+ * @param node the node to be replaced or admitted
  * @param reason one sentence that names the file
  */
-public record AdmissionRequest(PeerName who, String reason) {
+public record AdmissionRequest(PeerName node, String reason) {
 
   public byte[] encode() {
-    byte[] name = who.name().getBytes(StandardCharsets.UTF_8);
-    byte[] why = reason.getBytes(StandardCharsets.UTF_8);
-    return ByteBuffer.allocate(Integer.BYTES + 1 + name.length + why.length).putInt(who.generation())
-        .put((byte) name.length).put(name).put(why).array();
+    byte[] name = node.name().getBytes(StandardCharsets.UTF_8);
+    byte[] reasonBytes = reason.getBytes(StandardCharsets.UTF_8);
+    return ByteBuffer.allocate(Integer.BYTES + 1 + name.length + reasonBytes.length).putInt(node.generation())
+        .put((byte) name.length).put(name).put(reasonBytes).array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link UnavailableException} for anything else. */

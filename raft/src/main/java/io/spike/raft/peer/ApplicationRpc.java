@@ -21,8 +21,8 @@ public final class ApplicationRpc {
   private final String self;
   private final Map<String, PeerClient> clients;
   private final Executor executor;
-  private volatile @Nullable UnaryOperator<byte[]> answers;
-  private volatile @Nullable UnaryOperator<byte[]> work;
+  private volatile @Nullable UnaryOperator<byte[]> broadcastHandler;
+  private volatile @Nullable UnaryOperator<byte[]> taskHandler;
 
   /**
    * @param self this node's name
@@ -35,27 +35,27 @@ public final class ApplicationRpc {
     this.executor = executor;
   }
 
-  public void answerWith(UnaryOperator<byte[]> answering) {
-    answers = answering;
+  public void setBroadcastHandler(UnaryOperator<byte[]> handler) {
+    broadcastHandler = handler;
   }
 
-  public void workWith(UnaryOperator<byte[]> working) {
-    work = working;
+  public void setTaskHandler(UnaryOperator<byte[]> handler) {
+    taskHandler = handler;
   }
 
-  public CompletableFuture<List<byte[]>> askAll(byte[] question, Duration timeout) {
-    List<CompletableFuture<Optional<byte[]>>> asked = clients.values().stream()
-        .map(client -> client.ask(PeerRpc.Kind.ABOVE, question, timeout).handle((answer, error) -> {
+  public CompletableFuture<List<byte[]>> broadcast(byte[] request, Duration timeout) {
+    List<CompletableFuture<Optional<byte[]>>> responses = clients.values().stream()
+        .map(client -> client.ask(PeerRpc.Kind.APPLICATION, request, timeout).handle((response, error) -> {
           if (error != null) {
             LOG.debug("RPC to node {} failed: {}", client.peer(), error.getMessage());
           }
-          return Optional.ofNullable(answer);
+          return Optional.ofNullable(response);
         })).toList();
-    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-        .thenApplyAsync(_ -> asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList(), executor);
+    return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+        .thenApplyAsync(_ -> responses.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList(), executor);
   }
 
-  public CompletableFuture<byte[]> ask(String peer, byte[] task, Duration timeout) {
+  public CompletableFuture<byte[]> runTask(String peer, byte[] task, Duration timeout) {
     PeerClient client = clients.get(peer);
     if (client == null) {
       throw new IllegalArgumentException("node '" + peer + "' is not one of the other members");
@@ -63,23 +63,23 @@ public final class ApplicationRpc {
     return client.ask(PeerRpc.Kind.TASK, task, timeout).thenApplyAsync(result -> result, executor);
   }
 
-  /** Handles {@link PeerRpc.Kind#ABOVE}. */
-  public CompletableFuture<byte[]> answer(byte[] question) {
-    UnaryOperator<byte[]> answering = answers;
-    if (answering == null) {
+  /** Handles {@link PeerRpc.Kind#APPLICATION}. */
+  public CompletableFuture<byte[]> handleBroadcast(byte[] request) {
+    UnaryOperator<byte[]> handler = broadcastHandler;
+    if (handler == null) {
       return tooEarly();
     }
     try {
-      return CompletableFuture.completedFuture(answering.apply(question));
+      return CompletableFuture.completedFuture(handler.apply(request));
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
   /** Handles {@link PeerRpc.Kind#TASK}. */
-  public CompletableFuture<byte[]> perform(byte[] task) {
-    UnaryOperator<byte[]> working = work;
-    return working == null ? tooEarly() : CompletableFuture.supplyAsync(() -> working.apply(task), executor);
+  public CompletableFuture<byte[]> handleTask(byte[] task) {
+    UnaryOperator<byte[]> handler = taskHandler;
+    return handler == null ? tooEarly() : CompletableFuture.supplyAsync(() -> handler.apply(task), executor);
   }
 
   private CompletableFuture<byte[]> tooEarly() {

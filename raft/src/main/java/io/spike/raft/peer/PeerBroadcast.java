@@ -25,8 +25,8 @@ public final class PeerBroadcast implements AutoCloseable {
   /** A peer's response. If it was not granted, {@code content} is empty and {@code refusal} holds the message. */
   public record Answer(String peer, boolean granted, byte[] content, String refusal) {}
 
-  private static final Duration LIMIT = Duration.ofSeconds(3);
-  private static final Duration PROBE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
   private final List<Member> members;
   private final ScheduledThreadPoolExecutor timer;
@@ -60,10 +60,10 @@ public final class PeerBroadcast implements AutoCloseable {
   }
 
   /** Whether anything accepts connections at this peer's address. */
-  public boolean listens(String peer) {
+  public boolean isListening(String peer) {
     Member member = members.stream().filter(one -> one.id().equals(peer)).findFirst().orElseThrow();
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE.toMillis());
+      socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE_TIMEOUT.toMillis());
       return true;
     } catch (IOException _) {
       return false;
@@ -88,8 +88,8 @@ public final class PeerBroadcast implements AutoCloseable {
   }
 
   private static CompletableFuture<Answer> send(PeerClient client, PeerRpc.Kind kind, byte[] content) {
-    return client.ask(kind, content, LIMIT).handle((answer, error) -> error == null
-        ? new Answer(client.peer(), true, answer, "")
+    return client.ask(kind, content, TIMEOUT).handle((response, error) -> error == null
+        ? new Answer(client.peer(), true, response, "")
         : new Answer(client.peer(), false, new byte[0], message(error)));
   }
 

@@ -38,7 +38,7 @@ public final class PeerClient implements AutoCloseable {
   private static final int MAX_TERM_REQUESTS = 8;
   private static final int MAX_RPCS = 8192;
 
-  private record Pending(PeerRpc.Kind kind, CompletableFuture<byte[]> answer, Stream stream,
+  private record Pending(PeerRpc.Kind kind, CompletableFuture<byte[]> response, Stream stream,
       @Nullable ScheduledFuture<?> timeout) {}
 
   private final String peer;
@@ -75,36 +75,36 @@ public final class PeerClient implements AutoCloseable {
     boolean counted = kind == PeerRpc.Kind.TERM;
     if (counted && termRequests.incrementAndGet() > MAX_TERM_REQUESTS) {
       termRequests.decrementAndGet();
-      return CompletableFuture.failedFuture(certain(Reason.OVERLOADED, "has not responded to earlier requests"));
+      return CompletableFuture.failedFuture(notExecuted(Reason.OVERLOADED, "has not responded to earlier requests"));
     }
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    CompletableFuture<byte[]> response = new CompletableFuture<>();
     if (counted) {
-      answer.whenComplete((_, _) -> termRequests.decrementAndGet());
+      response.whenComplete((_, _) -> termRequests.decrementAndGet());
     }
     if (pending.size() >= MAX_RPCS) {
-      answer.completeExceptionally(certain(Reason.OVERLOADED, "has too many pending requests"));
-      return answer;
+      response.completeExceptionally(notExecuted(Reason.OVERLOADED, "has too many pending requests"));
+      return response;
     }
     long id = ids.incrementAndGet();
     lock.lock();
     try {
       if (closed) {
-        answer.completeExceptionally(certain(Reason.CLOSED, "was not contacted because this node is shutting down"));
-        return answer;
+        response.completeExceptionally(notExecuted(Reason.CLOSED, "was not contacted because this node is shutting down"));
+        return response;
       }
       Stream stream = stream();
       if (stream.ended) {
         // The stream failed while it was being opened, before there was a pending request to fail.
-        answer.completeExceptionally(certain(Reason.NO_LEADER, "is unreachable"));
-        return answer;
+        response.completeExceptionally(notExecuted(Reason.NO_LEADER, "is unreachable"));
+        return response;
       }
-      ScheduledFuture<?> late = timer.schedule(() -> timedOut(id), timeout.toNanos(), TimeUnit.NANOSECONDS);
-      pending.put(id, new Pending(kind, answer, stream, late));
+      ScheduledFuture<?> expiry = timer.schedule(() -> timedOut(id), timeout.toNanos(), TimeUnit.NANOSECONDS);
+      pending.put(id, new Pending(kind, response, stream, expiry));
       stream.send(PeerRpc.encode(id, kind, content));
     } finally {
       lock.unlock();
     }
-    return answer;
+    return response;
   }
 
   private Stream stream() {
@@ -147,36 +147,36 @@ public final class PeerClient implements AutoCloseable {
   }
 
   private void timedOut(long id) {
-    Pending late;
+    Pending expired;
     lock.lock();
     try {
       // Under the lock, since a short timeout may fire before the request is registered.
-      late = pending.remove(id);
+      expired = pending.remove(id);
     } finally {
       lock.unlock();
     }
-    if (late != null) {
-      late.answer.completeExceptionally(late.stream.lost("did not respond before the timeout"));
-      late.stream.retireIfUnused();
+    if (expired != null) {
+      expired.response.completeExceptionally(expired.stream.lost("did not respond before the timeout"));
+      expired.stream.retireIfUnused();
     }
   }
 
   /** Fails pending proposals with an unknown outcome, because the peer is no longer the leader. Does not block. */
   public void giveUpProposals() {
-    List<Pending> given = new ArrayList<>();
+    List<Pending> abandoned = new ArrayList<>();
     lock.lock();
     try {
-      pending.values().removeIf(question -> question.kind == PeerRpc.Kind.PROPOSE && given.add(question));
+      pending.values().removeIf(request -> request.kind == PeerRpc.Kind.PROPOSE && abandoned.add(request));
     } finally {
       lock.unlock();
     }
-    givenUp.addAndGet(given.size());
-    for (Pending question : given) {
-      if (question.timeout != null) {
-        question.timeout.cancel(false);
+    givenUp.addAndGet(abandoned.size());
+    for (Pending request : abandoned) {
+      if (request.timeout != null) {
+        request.timeout.cancel(false);
       }
-      question.answer.completeExceptionally(question.stream.lost("is no longer the leader"));
-      question.stream.retireIfUnused();
+      request.response.completeExceptionally(request.stream.lost("is no longer the leader"));
+      request.stream.retireIfUnused();
     }
   }
 
@@ -185,8 +185,8 @@ public final class PeerClient implements AutoCloseable {
     return givenUp.get();
   }
 
-  private UnavailableException certain(Reason reason, String what) {
-    return new UnavailableException(reason, "node " + peer + " " + what);
+  private UnavailableException notExecuted(Reason reason, String problem) {
+    return new UnavailableException(reason, "node " + peer + " " + problem);
   }
 
   /** Closes the stream and fails all pending requests. */
@@ -228,9 +228,9 @@ public final class PeerClient implements AutoCloseable {
       stream.setOnReadyHandler(() -> connected(this));
     }
 
-    void send(byte[] question) {
+    void send(byte[] request) {
       if (out != null) {
-        out.onNext(question);
+        out.onNext(request);
       }
     }
 
@@ -243,7 +243,7 @@ public final class PeerClient implements AutoCloseable {
       lock.lock();
       try {
         if (retired && !ended && !completed && out != null
-            && pending.values().stream().noneMatch(question -> question.stream == this)) {
+            && pending.values().stream().noneMatch(request -> request.stream == this)) {
           completed = true;
           out.onCompleted();
         }
@@ -254,17 +254,17 @@ public final class PeerClient implements AutoCloseable {
 
     @Override
     public void onNext(byte[] frame) {
-      Pending question = PeerRpc.wellFormed(frame) ? pending.remove(PeerRpc.id(frame)) : null;
-      if (question == null) {
+      Pending request = PeerRpc.isWellFormed(frame) ? pending.remove(PeerRpc.id(frame)) : null;
+      if (request == null) {
         return;
       }
-      if (question.timeout != null) {
-        question.timeout.cancel(false);
+      if (request.timeout != null) {
+        request.timeout.cancel(false);
       }
       try {
-        question.answer.complete(PeerRpc.result(frame));
+        request.response.complete(PeerRpc.result(frame));
       } catch (UnavailableException e) {
-        question.answer.completeExceptionally(e);
+        request.response.completeExceptionally(e);
       }
       if (retired) {
         retireIfUnused();
@@ -282,13 +282,13 @@ public final class PeerClient implements AutoCloseable {
       end("closed the connection");
     }
 
-    UnavailableException lost(String what) {
+    UnavailableException lost(String problem) {
       return connected
-          ? new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "node " + peer + " " + what)
-          : certain(Reason.NO_LEADER, "is unreachable");
+          ? new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "node " + peer + " " + problem)
+          : notExecuted(Reason.NO_LEADER, "is unreachable");
     }
 
-    void end(String what) {
+    void end(String problem) {
       ended = true;
       List<Pending> lost = new ArrayList<>();
       lock.lock();
@@ -297,11 +297,11 @@ public final class PeerClient implements AutoCloseable {
       } finally {
         lock.unlock();
       }
-      for (Pending question : lost) {
-        if (question.timeout != null) {
-          question.timeout.cancel(false);
+      for (Pending request : lost) {
+        if (request.timeout != null) {
+          request.timeout.cancel(false);
         }
-        question.answer.completeExceptionally(lost(what));
+        request.response.completeExceptionally(lost(problem));
       }
     }
   }

@@ -40,7 +40,7 @@ final class PeerGuard implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
       ServerCallHandler<Q, A> next) {
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    if (!verified(session)) {
+    if (!isVerified(session)) {
       refuse(call);
       return new ServerCall.Listener<>() {};
     }
@@ -49,7 +49,7 @@ final class PeerGuard implements ServerInterceptor {
 
       @Override
       public void onMessage(Q message) {
-        if (!refused && verified(session)) {
+        if (!refused && isVerified(session)) {
           super.onMessage(message);
         } else if (!refused) {
           refused = true;
@@ -67,7 +67,7 @@ final class PeerGuard implements ServerInterceptor {
     };
   }
 
-  private boolean verified(@Nullable SSLSession session) {
+  private boolean isVerified(@Nullable SSLSession session) {
     try {
       return session != null && peers.test(verifier.verify(session));
     } catch (PeerRefusedException e) {

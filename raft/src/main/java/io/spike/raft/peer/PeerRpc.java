@@ -24,7 +24,7 @@ public final class PeerRpc {
      * Requests the read index. Content: the requester's term (u64) and voter name (UTF-8); older nodes send none.
      * Response: u64.
      */
-    READABLE(3),
+    READ_INDEX(3),
     /** Asks the leader to append an entry, so that the requester learns the commit index. The response is empty. */
     NUDGE(4),
     /**
@@ -65,14 +65,14 @@ public final class PeerRpc {
      * An operator's {@link io.spike.raft.model.MembershipRequest}. The response is the reason for rejecting it in
      * UTF-8, or empty on success.
      */
-    ORDER(13),
+    MEMBERSHIP(13),
     /**
      * Compares histories; the only kind that is handled for a node of another history. Content: a {@link HistoryReport}, or nothing
      * from a node that is waiting to join. Response: a {@link HistoryReport}.
      */
     HISTORY(14),
     /** An application request; request and response are opaque here. */
-    ABOVE(32),
+    APPLICATION(32),
     /** An application task for one node, which may take seconds; request and result are opaque here. */
     TASK(33);
 
@@ -120,14 +120,14 @@ public final class PeerRpc {
     return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) status.wire).put(content).array();
   }
 
-  public static byte[] refusal(long id, UnavailableException why) {
-    byte[] message = String.valueOf(why.getMessage()).getBytes(StandardCharsets.UTF_8);
-    byte[] content = ByteBuffer.allocate(1 + message.length).put((byte) why.reason().ordinal()).put(message).array();
-    return answer(id, why.outcomeUnknown() ? Status.UNKNOWN : Status.REFUSED, content);
+  public static byte[] refusal(long id, UnavailableException failure) {
+    byte[] message = String.valueOf(failure.getMessage()).getBytes(StandardCharsets.UTF_8);
+    byte[] content = ByteBuffer.allocate(1 + message.length).put((byte) failure.reason().ordinal()).put(message).array();
+    return answer(id, failure.outcomeUnknown() ? Status.UNKNOWN : Status.REFUSED, content);
   }
 
   /** Whether the frame is long enough to be one of ours. */
-  static boolean wellFormed(byte[] frame) {
+  static boolean isWellFormed(byte[] frame) {
     return frame.length >= HEADER;
   }
 
@@ -136,8 +136,8 @@ public final class PeerRpc {
   }
 
   /** The request's kind; null if this version does not support it. */
-  public static @Nullable Kind kind(byte[] question) {
-    return Kind.of(question[HEADER - 1]);
+  public static @Nullable Kind kind(byte[] request) {
+    return Kind.of(request[HEADER - 1]);
   }
 
   public static byte[] content(byte[] frame) {
@@ -145,9 +145,9 @@ public final class PeerRpc {
   }
 
   /** The content of a response; throws the error that the peer reported. */
-  public static byte[] result(byte[] answer) throws UnavailableException {
-    byte[] content = content(answer);
-    int status = answer[HEADER - 1];
+  public static byte[] result(byte[] response) throws UnavailableException {
+    byte[] content = content(response);
+    int status = response[HEADER - 1];
     if (status == Status.OK.wire) {
       return content;
     }

@@ -20,60 +20,60 @@ public final class PeerService {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
-  private final BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> answers;
+  private final BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> handler;
 
   private final LocalHistory history;
 
-  /** @param answers must not block; fails with {@link UnavailableException} */
-  public PeerService(LocalHistory history, BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> answers) {
+  /** @param handler must not block; fails with {@link UnavailableException} */
+  public PeerService(LocalHistory history, BiFunction<PeerRpc.Kind, byte[], CompletableFuture<byte[]>> handler) {
     this.history = history;
-    this.answers = answers;
+    this.handler = handler;
   }
 
   /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(Grpc.PEERS).addMethod(Grpc.STREAM,
         (call, headers) -> ServerCalls
-            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Conversation(out, Grpc.history(headers)))
+            .<byte[], byte[]>asyncBidiStreamingCall(out -> new Session(out, Grpc.history(headers)))
             .startCall(call, headers))
         .build();
   }
 
-  private final class Conversation implements StreamObserver<byte[]> {
+  private final class Session implements StreamObserver<byte[]> {
     /** Not thread-safe, so every use holds the lock; responses come from many threads. */
     private final StreamObserver<byte[]> out;
     private final @Nullable History caller;
     private final Object lock = new Object();
     private boolean ended;
 
-    Conversation(StreamObserver<byte[]> out, @Nullable History caller) {
+    Session(StreamObserver<byte[]> out, @Nullable History caller) {
       this.out = out;
       this.caller = caller;
     }
 
     @Override
-    public void onNext(byte[] question) {
-      if (!PeerRpc.wellFormed(question)) {
+    public void onNext(byte[] request) {
+      if (!PeerRpc.isWellFormed(request)) {
         return;
       }
-      long id = PeerRpc.id(question);
-      PeerRpc.Kind kind = PeerRpc.kind(question);
+      long id = PeerRpc.id(request);
+      PeerRpc.Kind kind = PeerRpc.kind(request);
       if (kind == null) {
         reply(PeerRpc.answer(id, PeerRpc.Status.UNSUPPORTED, new byte[0]));
         return;
       }
-      answer(kind, question).whenComplete((content, error) -> reply(error == null
+      handle(kind, request).whenComplete((content, error) -> reply(error == null
           ? PeerRpc.answer(id, PeerRpc.Status.OK, content)
           : PeerRpc.refusal(id, refusal(error))));
     }
 
-    private CompletableFuture<byte[]> answer(PeerRpc.Kind kind, byte[] question) {
+    private CompletableFuture<byte[]> handle(PeerRpc.Kind kind, byte[] request) {
       Optional<String> foreign = kind == PeerRpc.Kind.HISTORY ? Optional.empty() : history.refusal(caller);
       if (foreign.isPresent()) {
         return CompletableFuture.failedFuture(new UnavailableException(Reason.NOT_LEADER, foreign.get()));
       }
       try {
-        return answers.apply(kind, PeerRpc.content(question));
+        return handler.apply(kind, PeerRpc.content(request));
       } catch (RuntimeException e) {
         // If this propagated, it would close the stream and fail every other request on it.
         return CompletableFuture.failedFuture(e);
@@ -89,11 +89,11 @@ public final class PeerService {
       return new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "the peer request failed");
     }
 
-    private void reply(byte[] answer) {
+    private void reply(byte[] response) {
       synchronized (lock) {
         if (!ended) {
           try {
-            out.onNext(answer);
+            out.onNext(response);
           } catch (RuntimeException e) {
             // The stream was cancelled; the peer knows that it has no response.
             LOG.debug("cannot send a response: the stream is closed", e);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public interface FollowerView {
 
   /** The current leader; empty if there is none or this node is not a voter. */
-  Optional<PeerName> followed();
+  Optional<PeerName> currentLeader();
 
   long term();
 
@@ -19,8 +19,8 @@ public interface FollowerView {
 
   /** The last entry in this node's log; null if the log is empty. */
   @Nullable
-  TermIndex last();
+  TermIndex lastEntry();
 
   /** Starts an election immediately, as if {@code leader} had requested it; returns whether it started. */
-  boolean stand(PeerName leader) throws IOException;
+  boolean startElection(PeerName leader) throws IOException;
 }

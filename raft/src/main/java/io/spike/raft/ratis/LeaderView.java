@@ -24,5 +24,5 @@ public interface LeaderView {
 
   Voters voters();
 
-  CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address) throws IOException;
+  CompletableFuture<?> change(@Nullable PeerName leaving, @Nullable PeerName joining, String address) throws IOException;
 }

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class RatisGroup implements LeaderView, FollowerView {
 
   /** In-process submission has no timeout of its own. */
-  static final Duration APPEND_LIMIT = Duration.ofSeconds(5);
+  static final Duration APPEND_TIMEOUT = Duration.ofSeconds(5);
 
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -75,7 +75,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   /** Whether Ratis has not closed it. */
-  public boolean alive() {
+  public boolean isAlive() {
     return division.getInfo().isAlive() && !server.getLifeCycleState().isClosingOrClosed();
   }
 
@@ -91,7 +91,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   @Override
-  public Optional<PeerName> followed() {
+  public Optional<PeerName> currentLeader() {
     DivisionInfo info = division.getInfo();
     RaftPeerId leader = info.getLeaderId();
     boolean follows = info.isAlive() && info.isFollower() && leader != null
@@ -100,22 +100,22 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   @Override
-  public @Nullable TermIndex last() {
+  public @Nullable TermIndex lastEntry() {
     return division.getRaftLog().getLastEntryTermIndex();
   }
 
   @Override
-  public boolean stand(PeerName leader) throws IOException {
-    TermIndex last = last();
+  public boolean startElection(PeerName leader) throws IOException {
+    TermIndex last = lastEntry();
     if (last == null) {
       return false;
     }
     return server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
-        .setServerRequest(inTheNameOf(leader.id())).setLeaderLastEntry(last.toProto()).build())
+        .setServerRequest(requestFrom(leader.id())).setLeaderLastEntry(last.toProto()).build())
         .getServerReply().getSuccess();
   }
 
-  private RaftRpcRequestProto inTheNameOf(RaftPeerId leader) {
+  private RaftRpcRequestProto requestFrom(RaftPeerId leader) {
     return RaftRpcRequestProto.newBuilder().setRequestorId(leader.toByteString())
         .setReplyId(server.getId().toByteString())
         .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(group.toByteString()))
@@ -140,8 +140,8 @@ public final class RatisGroup implements LeaderView, FollowerView {
    *
    * @param firstInLog the index in the original notification
    */
-  public void takeOver(Leadership now, long firstInLog) throws IOException {
-    server.installSnapshot(InstallSnapshotRequestProto.newBuilder().setServerRequest(inTheNameOf(now.leader()))
+  public void installFetchedSnapshot(Leadership now, long firstInLog) throws IOException {
+    server.installSnapshot(InstallSnapshotRequestProto.newBuilder().setServerRequest(requestFrom(now.leader()))
         .setLeaderTerm(now.term()).setNotification(InstallSnapshotRequestProto.NotificationProto.newBuilder()
             .setFirstAvailableTermIndex(TermIndex.valueOf(now.term(), firstInLog).toProto()))
         .build());
@@ -154,7 +154,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
 
   @Override
   public long end() {
-    TermIndex last = last();
+    TermIndex last = lastEntry();
     return last == null ? -1 : last.getIndex();
   }
 
@@ -221,11 +221,11 @@ public final class RatisGroup implements LeaderView, FollowerView {
     } catch (IOException e) {
       return CompletableFuture.failedFuture(failure(e));
     }
-    reply.copy().orTimeout(APPEND_LIMIT.toMillis(), TimeUnit.MILLISECONDS).thenApply(got -> {
-      if (!got.isSuccess()) {
-        throw new CompletionException(got.getException());
+    reply.copy().orTimeout(APPEND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).thenApply(result -> {
+      if (!result.isSuccess()) {
+        throw new CompletionException(result.getException());
       }
-      return got.getMessage().getContent().toByteArray();
+      return result.getMessage().getContent().toByteArray();
     }).whenComplete((outcomes, error) -> {
       if (error == null) {
         entry.outcomes().complete(outcomes);
@@ -255,20 +255,20 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   /**
-   * Removes {@code leaves} from the voters and adds {@code comes}, provided that the voters are still those that this
+   * Removes {@code leaving} from the voters and adds {@code joining}, provided that the voters are still those that this
    * node sees now. Completes when the new voter has caught up and the change is committed; if it fails with Ratis'
    * exception, nothing changed.
    */
   @Override
-  public CompletableFuture<RaftClientReply> change(@Nullable PeerName leaves, @Nullable PeerName comes, String address)
+  public CompletableFuture<RaftClientReply> change(@Nullable PeerName leaving, @Nullable PeerName joining, String address)
       throws IOException {
     List<RaftPeer> now = List.copyOf(division.getRaftConf().getCurrentPeers());
     List<RaftPeer> then = new ArrayList<>(now);
-    if (leaves != null && !then.removeIf(peer -> peer.getId().equals(leaves.id()))) {
-      throw new IOException("node " + leaves + " is not a voter");
+    if (leaving != null && !then.removeIf(peer -> peer.getId().equals(leaving.id()))) {
+      throw new IOException("node " + leaving + " is not a voter");
     }
-    if (comes != null) {
-      then.add(RaftPeer.newBuilder().setId(comes.id()).setAddress(address).build());
+    if (joining != null) {
+      then.add(RaftPeer.newBuilder().setId(joining.id()).setAddress(address).build());
     }
     return successful(server.setConfigurationAsync(new SetConfigurationRequest(client, server.getId(), group,
         calls.incrementAndGet(),
@@ -283,11 +283,11 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   private static CompletableFuture<RaftClientReply> successful(CompletableFuture<RaftClientReply> reply) {
-    return reply.thenApply(got -> {
-      if (!got.isSuccess()) {
-        throw new CompletionException(got.getException());
+    return reply.thenApply(result -> {
+      if (!result.isSuccess()) {
+        throw new CompletionException(result.getException());
       }
-      return got;
+      return result;
     });
   }
 }

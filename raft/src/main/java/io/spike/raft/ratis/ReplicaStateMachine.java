@@ -80,7 +80,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final RaftSettings settings;
   private final Path directory;
   private final Events events;
-  private final ReentrantLock gate = new ReentrantLock();
+  private final ReentrantLock lock = new ReentrantLock();
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
   private final AtomicLong snapshotsInstalled = new AtomicLong();
   private final Collection<Runnable> applyListeners = new CopyOnWriteArrayList<>();
@@ -167,23 +167,23 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     byte[] outcomes = new byte[0];
-    gate.lock();
+    lock.lock();
     try {
       // Between pause and reinitialize the snapshot covers the entry; after a restart the replica has it already.
-      if (active() && entry.getIndex() > replica.applied().index()) {
+      if (isActive() && entry.getIndex() > replica.applied().index()) {
         lastStarted = entry.getIndex();
         history.beforeApply(entry);
         byte[] batch = entry.getStateMachineLogEntry().getLogData().toByteArray();
         outcomes = replica.apply(new RaftPosition(entry.getTerm(), entry.getIndex()), batch,
-            decided -> answer(transaction, decided));
+            decided -> acknowledge(transaction, decided));
         history.afterApply(replica);
         bytesSinceSnapshot.addAndGet(batch.length);
         setLastAppliedTermIndex(TermIndex.valueOf(entry));
       }
     } catch (Throwable e) {
-      breakDown("Raft entry " + entry.getIndex() + " could not be applied to the store of " + directory, e);
+      halt("Raft entry " + entry.getIndex() + " could not be applied to the store of " + directory, e);
     } finally {
-      gate.unlock();
+      lock.unlock();
     }
     applied();
     return CompletableFuture.completedFuture(Message.valueOf(UnsafeByteOperations.unsafeWrap(outcomes)));
@@ -193,7 +193,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
    * Acknowledges writers before the store has written. The entry is committed, so linearizable reads wait for it, and a
    * successor applies it before it serves any request.
    */
-  private void answer(TransactionContext transaction, byte[] outcomes) {
+  private void acknowledge(TransactionContext transaction, byte[] outcomes) {
     RaftClientRequest request = transaction.getClientRequest();
     if (request != null && request.getMessage() instanceof Appending entry && events.isLeader()) {
       entry.outcomes().complete(outcomes);
@@ -202,25 +202,25 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
-    gate.lock();
+    lock.lock();
     try {
-      if (active() && index > replica.applied().index()) {
+      if (isActive() && index > replica.applied().index()) {
         replica.passed(new RaftPosition(term, index));
         setLastAppliedTermIndex(TermIndex.valueOf(term, index));
       }
     } catch (Throwable e) {
-      breakDown("Raft entry " + index + " could not be recorded in the store of " + directory, e);
+      halt("Raft entry " + index + " could not be recorded in the store of " + directory, e);
     } finally {
-      gate.unlock();
+      lock.unlock();
     }
     applied();
   }
 
   @Override
   public long takeSnapshot() {
-    gate.lock();
+    lock.lock();
     try {
-      if (!active()) {
+      if (!isActive()) {
         return RaftLog.INVALID_LOG_INDEX;
       }
       long bytes = bytesSinceSnapshot.get();
@@ -228,28 +228,28 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       bytesSinceSnapshot.addAndGet(-bytes);
       return at.index();
     } catch (Throwable e) {
-      breakDown("cannot write a snapshot to " + snapshots.getSnapshotDir(), e);
+      halt("cannot write a snapshot to " + snapshots.getSnapshotDir(), e);
       return RaftLog.INVALID_LOG_INDEX;
     } finally {
-      gate.unlock();
+      lock.unlock();
     }
   }
 
   @Override
   public void pause() {
-    gate.lock();
+    lock.lock();
     try {
       paused = true;
       getLifeCycle().transition(LifeCycle.State.PAUSING);
       getLifeCycle().transition(LifeCycle.State.PAUSED);
     } finally {
-      gate.unlock();
+      lock.unlock();
     }
   }
 
   @Override
   public void reinitialize() {
-    gate.lock();
+    lock.lock();
     try {
       RaftPosition newest = snapshots.refresh();
       if (!closed && newest.index() > replica.applied().index()) {
@@ -263,9 +263,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       getLifeCycle().transition(LifeCycle.State.STARTING);
       getLifeCycle().transition(LifeCycle.State.RUNNING);
     } catch (Throwable e) {
-      breakDown("cannot replace the store with the snapshot in " + snapshots.getSnapshotDir(), e);
+      halt("cannot replace the store with the snapshot in " + snapshots.getSnapshotDir(), e);
     } finally {
-      gate.unlock();
+      lock.unlock();
     }
     events.installEnded();
     applied();
@@ -328,7 +328,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-    breakDown("the Raft log in " + directory + " could not be written", cause);
+    halt("the Raft log in " + directory + " could not be written", cause);
   }
 
   @Override
@@ -345,21 +345,21 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Closes the replica after the entry in progress. Later entries stay in the Raft log for the next start. */
   @Override
   public void close() {
-    gate.lock();
+    lock.lock();
     try {
       closed = true;
       replica.close();
     } finally {
-      gate.unlock();
+      lock.unlock();
     }
   }
 
   /** Call with the gate held. */
-  private boolean active() {
+  private boolean isActive() {
     return !paused && !broken && !closed;
   }
 
-  private void breakDown(String message, Throwable cause) {
+  private void halt(String message, Throwable cause) {
     broken = true;
     for (Throwable e = cause; e != null; e = e.getCause()) {
       if (e instanceof DamagedException damage) {

@@ -16,14 +16,14 @@ public final class StuckFollower {
   /** Longer than any election timeout. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
-  private int agreed;
+  private int stuckChecks;
 
   /** Performs one check; true if this follower hears from no leader and is waiting for an append that never ends. */
   public boolean look(RoleInfoProto role) {
     FollowerInfoProto follower = role.getFollowerInfo();
     boolean waits = role.hasFollowerInfo() && follower.getOutstandingOp() > 0
         && follower.getLeaderInfo().getLastRpcElapsedTimeMs() > SILENCE.toMillis();
-    agreed = waits ? agreed + 1 : 0;
-    return agreed >= LOOKS;
+    stuckChecks = waits ? stuckChecks + 1 : 0;
+    return stuckChecks >= LOOKS;
   }
 }

@@ -92,7 +92,7 @@ public final class AppliedWaiters {
     try {
       for (Iterator<Waiter> all = waiting.iterator(); all.hasNext();) {
         Waiter waiter = all.next();
-        if (waiter.deadline.passed()) {
+        if (waiter.deadline.hasPassed()) {
           all.remove();
           late.add(waiter);
         }

@@ -48,11 +48,11 @@ final class ConfirmedReads {
   }
 
   /** One unresponsive peer does not delay a round; without a quorum, the round fails after this time. */
-  static final Duration ROUND_LIMIT = Duration.ofMillis(500);
-  private static final Duration RPC_LIMIT = Duration.ofSeconds(1);
-  private static final Duration ASK_AGAIN = Duration.ofMillis(25);
+  static final Duration ROUND_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration RPC_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(25);
   /** If one voter's response is enough, only that voter is asked; the others are asked after this delay. */
-  private static final Duration ALONE = Duration.ofMillis(10);
+  private static final Duration HEDGE_DELAY = Duration.ofMillis(10);
   private static final int MAX_WAITING = 100_000;
   private static final Voters NOBODY = new Voters(Set.of(), Set.of());
   private static final Logger LOG = LoggerFactory.getLogger(ConfirmedReads.class);
@@ -87,14 +87,14 @@ final class ConfirmedReads {
    * not block.
    */
   CompletableFuture<Long> confirm() {
-    CompletableFuture<Long> readable = new CompletableFuture<>();
+    CompletableFuture<Long> readIndex = new CompletableFuture<>();
     List<CompletableFuture<Long>> batch = null;
     lock.lock();
     try {
       if (waiting.size() >= MAX_WAITING) {
         return CompletableFuture.failedFuture(new UnavailableException(Reason.OVERLOADED, "too many pending reads"));
       }
-      waiting.add(readable);
+      waiting.add(readIndex);
       if (!running) {
         running = true;
         batch = waiting;
@@ -106,7 +106,7 @@ final class ConfirmedReads {
     if (batch != null) {
       begin(batch);
     }
-    return readable;
+    return readIndex;
   }
 
   private void begin(List<CompletableFuture<Long>> batch) {
@@ -125,12 +125,12 @@ final class ConfirmedReads {
    * Confirms leadership for another voter's reads, given the term that it was in after they arrived there. That term is
    * what a round would have got from it, so if that voter and this node form a quorum, no other is asked.
    */
-  CompletableFuture<Long> confirm(String voter, long itsTerm) {
+  CompletableFuture<Long> confirm(String voter, long voterTerm) {
     long term = group.term();
-    boolean sufficient = itsTerm == term && !voter.equals(self) && group.leads()
+    boolean sufficient = voterTerm == term && !voter.equals(self) && group.leads()
         && group.voters().majority(Set.of(self, voter));
-    long readable = committed.getAsLong();
-    return sufficient && group.term() == term ? CompletableFuture.completedFuture(readable) : confirm();
+    long readIndex = committed.getAsLong();
+    return sufficient && group.term() == term ? CompletableFuture.completedFuture(readIndex) : confirm();
   }
 
   private final class Round {
@@ -140,10 +140,10 @@ final class ConfirmedReads {
     /** Guarded by this. */
     private final Set<String> confirmed = new HashSet<>();
     private boolean ended;
-    private @Nullable ScheduledFuture<?> limit;
+    private @Nullable ScheduledFuture<?> expiry;
     /** The voters that were not asked immediately. */
-    private Set<String> unasked = Set.of();
-    private @Nullable ScheduledFuture<?> rest;
+    private Set<String> deferred = Set.of();
+    private @Nullable ScheduledFuture<?> hedge;
 
     Round(List<CompletableFuture<Long>> batch, Voters voters, long term) {
       this.batch = batch;
@@ -158,68 +158,68 @@ final class ConfirmedReads {
         return;
       }
       // Taken at the start, so that followers need not wait for later writes.
-      long readable = committed.getAsLong();
-      if (answered(self, readable)) {
+      long readIndex = committed.getAsLong();
+      if (recordConfirmation(self, readIndex)) {
         return;
       }
       synchronized (this) {
-        limit = timer.schedule(() -> end(-1, Reason.NO_MAJORITY), ROUND_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
+        expiry = timer.schedule(() -> end(-1, Reason.NO_MAJORITY), ROUND_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       }
       Set<String> others = new HashSet<>(voters.current());
       others.addAll(voters.previous());
       others.remove(self);
-      String alone = quickest;
-      if (!others.contains(alone) || !voters.majority(Set.of(self, alone))) {
-        others.forEach(peer -> ask(peer, readable));
+      String preferred = quickest;
+      if (!others.contains(preferred) || !voters.majority(Set.of(self, preferred))) {
+        others.forEach(peer -> requestTerm(peer, readIndex));
         return;
       }
-      others.remove(alone);
+      others.remove(preferred);
       synchronized (this) {
-        unasked = others;
+        deferred = others;
       }
-      ask(alone, readable);
+      requestTerm(preferred, readIndex);
       synchronized (this) {
-        if (!ended && !unasked.isEmpty()) {
-          rest = timer.schedule(() -> askRest(readable), ALONE.toNanos(), TimeUnit.NANOSECONDS);
+        if (!ended && !deferred.isEmpty()) {
+          hedge = timer.schedule(() -> requestDeferred(readIndex), HEDGE_DELAY.toNanos(), TimeUnit.NANOSECONDS);
         }
       }
     }
 
-    private void askRest(long readable) {
+    private void requestDeferred(long readIndex) {
       Set<String> left;
       synchronized (this) {
-        left = ended ? Set.of() : unasked;
-        unasked = Set.of();
+        left = ended ? Set.of() : deferred;
+        deferred = Set.of();
       }
-      left.forEach(peer -> ask(peer, readable));
+      left.forEach(peer -> requestTerm(peer, readIndex));
     }
 
-    private void ask(String peer, long readable) {
-      group.termOf(peer, RPC_LIMIT).whenComplete((theirs, error) -> {
+    private void requestTerm(String peer, long readIndex) {
+      group.termOf(peer, RPC_TIMEOUT).whenComplete((peerTerm, error) -> {
         if (error != null) {
           // Most likely the connection just closed, so retry within this round.
-          timer.schedule(() -> askUnlessEnded(peer, readable), ASK_AGAIN.toNanos(), TimeUnit.NANOSECONDS);
-          askRest(readable);
-        } else if (theirs == term) {
-          answered(peer, readable);
-        } else if (theirs > term) {
+          timer.schedule(() -> retryUnlessEnded(peer, readIndex), RETRY_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+          requestDeferred(readIndex);
+        } else if (peerTerm == term) {
+          recordConfirmation(peer, readIndex);
+        } else if (peerTerm > term) {
           end(-1, Reason.NOT_LEADER);
         } else {
-          askRest(readable);
+          requestDeferred(readIndex);
         }
       });
     }
 
-    private void askUnlessEnded(String peer, long readable) {
+    private void retryUnlessEnded(String peer, long readIndex) {
       synchronized (this) {
         if (ended) {
           return;
         }
       }
-      ask(peer, readable);
+      requestTerm(peer, readIndex);
     }
 
-    private boolean answered(String peer, long readable) {
+    private boolean recordConfirmation(String peer, long readIndex) {
       synchronized (this) {
         confirmed.add(peer);
         if (!voters.majority(confirmed)) {
@@ -230,14 +230,14 @@ final class ConfirmedReads {
         }
       }
       boolean leads = group.leads() && group.term() == term;
-      end(readable, leads ? null : Reason.NOT_LEADER);
+      end(readIndex, leads ? null : Reason.NOT_LEADER);
       return true;
     }
 
-    private void answer(long readable, @Nullable Reason failure) {
+    private void completeReads(long readIndex, @Nullable Reason failure) {
       for (CompletableFuture<Long> read : batch) {
         if (failure == null) {
-          read.complete(readable);
+          read.complete(readIndex);
         } else {
           read.completeExceptionally(new UnavailableException(failure,
               failure == Reason.NO_MAJORITY ? "a quorum of nodes did not respond" : "this node is not the leader"));
@@ -245,17 +245,17 @@ final class ConfirmedReads {
       }
     }
 
-    private void end(long readable, @Nullable Reason failure) {
+    private void end(long readIndex, @Nullable Reason failure) {
       synchronized (this) {
         if (ended) {
           return;
         }
         ended = true;
-        if (limit != null) {
-          limit.cancel(false);
+        if (expiry != null) {
+          expiry.cancel(false);
         }
-        if (rest != null) {
-          rest.cancel(false);
+        if (hedge != null) {
+          hedge.cancel(false);
         }
       }
       List<CompletableFuture<Long>> next;
@@ -271,7 +271,7 @@ final class ConfirmedReads {
         // Not recursive: a single-node group completes its rounds immediately.
         executor.execute(() -> begin(next));
       }
-      executor.execute(() -> answer(readable, failure));
+      executor.execute(() -> completeReads(readIndex, failure));
     }
   }
 }

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
  */
 final class FollowerReads {
 
-  private static final Duration RPC_LIMIT = Duration.ofSeconds(1);
+  private static final Duration RPC_TIMEOUT = Duration.ofSeconds(1);
   private static final Logger LOG = LoggerFactory.getLogger(FollowerReads.class);
 
-  private final Function<Duration, CompletableFuture<Long>> askLeader;
+  private final Function<Duration, CompletableFuture<Long>> leaderRpc;
   private final Executor executor;
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock. */
@@ -30,11 +30,11 @@ final class FollowerReads {
   private boolean running;
 
   /**
-   * @param askLeader sends the request with a timeout; fails with {@link UnavailableException}
+   * @param leaderRpc sends the request with a timeout; fails with {@link UnavailableException}
    * @param executor completes the futures
    */
-  FollowerReads(Function<Duration, CompletableFuture<Long>> askLeader, Executor executor) {
-    this.askLeader = askLeader;
+  FollowerReads(Function<Duration, CompletableFuture<Long>> leaderRpc, Executor executor) {
+    this.leaderRpc = leaderRpc;
     this.executor = executor;
   }
 
@@ -68,15 +68,15 @@ final class FollowerReads {
     if (batch.isEmpty()) {
       return;
     }
-    ask().whenComplete((index, error) -> {
+    requestReadIndex().whenComplete((index, error) -> {
       executor.execute(this::next);
-      executor.execute(() -> answer(batch, index, error));
+      executor.execute(() -> completeReads(batch, index, error));
     });
   }
 
-  private CompletableFuture<Long> ask() {
+  private CompletableFuture<Long> requestReadIndex() {
     try {
-      return askLeader.apply(RPC_LIMIT);
+      return leaderRpc.apply(RPC_TIMEOUT);
     } catch (RuntimeException e) {
       // The group is shutting down. Fail the waiters; the next caller sends a new request.
       LOG.warn("cannot request the read index from the leader", e);
@@ -85,7 +85,7 @@ final class FollowerReads {
     }
   }
 
-  private static void answer(List<CompletableFuture<Long>> batch, Long index, @Nullable Throwable error) {
+  private static void completeReads(List<CompletableFuture<Long>> batch, Long index, @Nullable Throwable error) {
     for (CompletableFuture<Long> read : batch) {
       if (error == null) {
         read.complete(index);

@@ -76,13 +76,13 @@ public final class Reads {
     this.submitter = submitter;
     this.timer = timer;
     leaderReads = new ConfirmedReads(self.toString(), node, committed, executor, timer);
-    followerReads = new FollowerReads(this::askReadable, executor);
+    followerReads = new FollowerReads(this::requestReadIndex, executor);
   }
 
   /** Waits until reading the local replica is linearizable, as {@link io.spike.raft.RaftNode#confirmRead} promises. */
   public CompletableFuture<@Nullable Void> confirm(Instant deadline) {
     Deadline until = Deadline.at(deadline);
-    return submitter.<@Nullable Void>run(until, _ -> attempt(until), this::again)
+    return submitter.<@Nullable Void>run(until, _ -> attempt(until), this::isRetryable)
         .exceptionallyCompose(error -> CompletableFuture.failedFuture(forReads(error)));
   }
 
@@ -99,7 +99,7 @@ public final class Reads {
     return followerReads.readable().thenCompose(index -> awaitNudging(index, until));
   }
 
-  private boolean again(UnavailableException failure) {
+  private boolean isRetryable(UnavailableException failure) {
     return switch (failure.reason()) {
       case NO_LEADER, NOT_LEADER, UNKNOWN_OUTCOME -> true;
       case CLOSED -> !node.closing();
@@ -114,7 +114,7 @@ public final class Reads {
         : error;
   }
 
-  private CompletableFuture<Long> askReadable(Duration limit) {
+  private CompletableFuture<Long> requestReadIndex(Duration limit) {
     String leader = node.leader();
     PeerClient client = leader == null ? null : clients.get(leader);
     if (client == null) {
@@ -122,20 +122,20 @@ public final class Reads {
     }
     // Send our term, read after all waiting reads arrived: it counts as our response in the leader's round.
     byte[] content = ByteBuffer.allocate(Long.BYTES + voter.length).putLong(node.term()).put(voter).array();
-    return client.ask(PeerRpc.Kind.READABLE, content, limit).thenApply(index -> ByteBuffer.wrap(index).getLong());
+    return client.ask(PeerRpc.Kind.READ_INDEX, content, limit).thenApply(index -> ByteBuffer.wrap(index).getLong());
   }
 
   /** Handles a follower's read index request; the response is a u64. */
-  public CompletableFuture<byte[]> readable(byte[] question) {
-    return confirmFor(question).thenApply(index -> ByteBuffer.allocate(Long.BYTES).putLong(index).array());
+  public CompletableFuture<byte[]> handleReadIndex(byte[] request) {
+    return confirmFor(request).thenApply(index -> ByteBuffer.allocate(Long.BYTES).putLong(index).array());
   }
 
-  private CompletableFuture<Long> confirmFor(byte[] question) {
+  private CompletableFuture<Long> confirmFor(byte[] request) {
     // Older nodes send no term or name.
-    if (question.length <= Long.BYTES) {
+    if (request.length <= Long.BYTES) {
       return leaderReads.confirm();
     }
-    ByteBuffer in = ByteBuffer.wrap(question);
+    ByteBuffer in = ByteBuffer.wrap(request);
     long term = in.getLong();
     return leaderReads.confirm(StandardCharsets.UTF_8.decode(in).toString(), term);
   }
@@ -149,16 +149,16 @@ public final class Reads {
   }
 
   private CompletableFuture<@Nullable Void> awaitNudging(long index, Deadline until) {
-    CompletableFuture<@Nullable Void> there = waiters.await(index, until);
-    if (!there.isDone() && nudgePending.compareAndSet(false, true)) {
-      timer.schedule(() -> nudgeUnless(there), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture<@Nullable Void> applied = waiters.await(index, until);
+    if (!applied.isDone() && nudgePending.compareAndSet(false, true)) {
+      timer.schedule(() -> nudgeUnless(applied), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
-    return there;
+    return applied;
   }
 
-  private void nudgeUnless(CompletableFuture<@Nullable Void> there) {
+  private void nudgeUnless(CompletableFuture<@Nullable Void> applied) {
     nudgePending.set(false);
-    if (!there.isDone()) {
+    if (!applied.isDone()) {
       nudgeLeader();
     }
   }

@@ -80,12 +80,12 @@ public final class Admission {
         return true;
       }
       List<String> silent = responses.stream().filter(response -> !response.granted()).map(Answer::peer)
-          .filter(peers::listens).toList();
+          .filter(peers::isListening).toList();
       if (silent.isEmpty() || attempt == ATTEMPTS) {
         return false;
       }
       LOG.info("node {} is waiting for a response from {} to determine whether a cluster already exists",
-          request.who().name(), silent);
+          request.node().name(), silent);
       StoreRebuild.pause();
     }
   }
@@ -115,7 +115,7 @@ public final class Admission {
       refusals.add("node " + response.peer() + ": " + response.refusal());
     }
     if (!refusals.equals(loggedRefusals)) {
-      LOG.warn("node {} is waiting for the leader's approval to rejoin ({}); {}", request.who(), request.reason(),
+      LOG.warn("node {} is waiting for the leader's approval to rejoin ({}); {}", request.node(), request.reason(),
           String.join("; ", refusals));
       loggedRefusals = refusals;
     }

@@ -26,7 +26,7 @@ public final class KnownMembers {
   private final RaftSettings settings;
   private final Path file;
   /** The file's content, as far as this process knows; guarded by this. */
-  private String noted = "";
+  private String saved = "";
 
   /** Reads nothing yet. */
   public KnownMembers(RaftSettings settings) {
@@ -59,10 +59,10 @@ public final class KnownMembers {
   public synchronized void note(Collection<Member> members) throws IOException {
     String lines = members.stream().map(member -> member.id() + " " + member.raftAddress() + "\n")
         .collect(Collectors.joining());
-    if (lines.equals(noted) || members.stream().allMatch(member -> member.id().equals(settings.self()))) {
+    if (lines.equals(saved) || members.stream().allMatch(member -> member.id().equals(settings.self()))) {
       return;
     }
     FileTrees.write(file, lines.getBytes(StandardCharsets.UTF_8));
-    noted = lines;
+    saved = lines;
   }
 }

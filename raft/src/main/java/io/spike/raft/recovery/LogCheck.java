@@ -99,7 +99,7 @@ public final class LogCheck {
         "the Raft log in {} ends at index {} and lacks the term {} entry of snapshot {}; removing the log files",
         directory, end, snapshot.term(), snapshot.index());
     // The log is the evidence for the group's members; once it is gone, the meta file copy is.
-    new MetaFileCopy(directory).take();
+    new MetaFileCopy(directory).save();
     List<Path> newestFirst = new ArrayList<>(segments(directory));
     newestFirst.sort(Comparator.comparingLong(LogCheck::start).reversed());
     for (Path segment : newestFirst) {
@@ -201,7 +201,7 @@ public final class LogCheck {
   @FunctionalInterface
   public interface Entry {
     /** An exception thrown here aborts {@link #entries}. */
-    void take(byte[] entry) throws IOException;
+    void accept(byte[] entry) throws IOException;
   }
 
   /** Reads all entries in order, stopping at a torn tail; throws {@link DamagedException} for other corruption. */
@@ -216,7 +216,7 @@ public final class LogCheck {
       int at = MAGIC.length;
       for (long i = 0; i < scan.records(); i++) {
         Length length = Objects.requireNonNull(length(file, at));
-        each.take(Arrays.copyOfRange(file, length.end() - length.bytes(), length.end()));
+        each.accept(Arrays.copyOfRange(file, length.end() - length.bytes(), length.end()));
         at = length.end() + Integer.BYTES;
       }
     }
@@ -278,7 +278,7 @@ public final class LogCheck {
     for (int i = 0; i < MAGIC.length; i++) {
       if (i >= file.length || file[i] != MAGIC[i]) {
         // Ratis itself drops a segment whose header is cut short or still zeros.
-        return zeros(file, i, file.length) ? new Scan(0, i, null, false) : new Scan(0, i, "missing header", false);
+        return isAllZeros(file, i, file.length) ? new Scan(0, i, null, false) : new Scan(0, i, "missing header", false);
       }
     }
     long records = 0;
@@ -293,13 +293,13 @@ public final class LogCheck {
         return new Scan(records, at, "truncated record", full);
       }
       int end = length.end() + Integer.BYTES;
-      if (!sound(file, at, length.end())) {
+      if (!hasValidChecksum(file, at, length.end())) {
         return new Scan(records, at, "checksum does not match", torn(file, at, end) && !lengthFlipped(file, at));
       }
       at = end;
       records++;
     }
-    return zeros(file, at, file.length)
+    return isAllZeros(file, at, file.length)
         ? new Scan(records, at, null, false)
         : new Scan(records, at, "unexpected data after the last record", false);
   }
@@ -309,7 +309,7 @@ public final class LogCheck {
    * and end at sector boundaries. Bit rot in the last record, including its length, does not look like this.
    */
   private static boolean torn(byte[] file, int from, int to) {
-    if (!zeros(file, to, file.length)) {
+    if (!isAllZeros(file, to, file.length)) {
       return false;
     }
     int last = to - 1;
@@ -322,7 +322,7 @@ public final class LogCheck {
       return boundary - 1 - last <= CHANCE_ZEROS;
     }
     for (int sector = (from / SECTOR + 1) * SECTOR; sector + SECTOR <= to; sector += SECTOR) {
-      if (zeros(file, sector, sector + SECTOR)) {
+      if (isAllZeros(file, sector, sector + SECTOR)) {
         return true;
       }
     }
@@ -341,7 +341,7 @@ public final class LogCheck {
       }
       file[spot] ^= (byte) (1 << bit % Byte.SIZE);
       Length length = length(file, at);
-      boolean found = length != null && length.end() + Integer.BYTES <= file.length && sound(file, at, length.end());
+      boolean found = length != null && length.end() + Integer.BYTES <= file.length && hasValidChecksum(file, at, length.end());
       file[spot] ^= (byte) (1 << bit % Byte.SIZE);
       if (found) {
         return true;
@@ -370,13 +370,13 @@ public final class LogCheck {
     return null;
   }
 
-  private static boolean sound(byte[] file, int from, int to) {
+  private static boolean hasValidChecksum(byte[] file, int from, int to) {
     CRC32C sum = new CRC32C();
     sum.update(file, from, to - from);
     return (int) sum.getValue() == ByteBuffer.wrap(file).getInt(to);
   }
 
-  private static boolean zeros(byte[] file, int from, int to) {
+  private static boolean isAllZeros(byte[] file, int from, int to) {
     for (int i = from; i < to; i++) {
       if (file[i] != 0) {
         return false;

@@ -27,7 +27,7 @@ public final class MetaFileCopy {
    * @param members Raft index of the configuration, -1 for none
    * @param membersSum CRC-32C of its file
    */
-  private record Seen(long term, String vote, long members, long membersSum) {
+  private record Values(long term, String vote, long members, long membersSum) {
 
     String lines() {
       return "term " + term + "\nvote " + vote + "\nmembers " + members + " "
@@ -46,9 +46,9 @@ public final class MetaFileCopy {
   }
 
   /** Durably copies Ratis' current values, unless their term and vote cannot have come after the stored copy. */
-  public synchronized void take() throws IOException {
-    Optional<Seen> now = seen();
-    Optional<Seen> before = noted();
+  public synchronized void save() throws IOException {
+    Optional<Values> now = current();
+    Optional<Values> before = saved();
     if (now.isEmpty() || now.equals(before) || before.isPresent() && isOlder(now.get(), before.get())) {
       return;
     }
@@ -62,8 +62,8 @@ public final class MetaFileCopy {
    * readable.
    */
   synchronized Optional<String> contradiction() throws IOException {
-    Optional<Seen> before = noted();
-    Optional<Seen> now = seen();
+    Optional<Values> before = saved();
+    Optional<Values> now = current();
     if (now.isEmpty()) {
       return Optional.empty();
     }
@@ -72,16 +72,16 @@ public final class MetaFileCopy {
           + "', but this node was previously in term " + before.get().term + " and had voted for '" + before.get().vote
           + "'");
     }
-    return now.get().members >= 0 && areOthers(now.get(), before)
+    return now.get().members >= 0 && membersDiffer(now.get(), before)
         ? Optional.of(log.resolve("raft-meta.conf") + " does not match the member list that this node last saw")
         : Optional.empty();
   }
 
-  private static boolean isOlder(Seen now, Seen before) {
+  private static boolean isOlder(Values now, Values before) {
     return now.term < before.term || now.term == before.term && !before.vote.isEmpty() && !now.vote.equals(before.vote);
   }
 
-  private boolean areOthers(Seen now, Optional<Seen> before) throws IOException {
+  private boolean membersDiffer(Values now, Optional<Values> before) throws IOException {
     Optional<byte[]> entry = LogCheck.entry(log, now.members);
     Optional<byte[]> found = MetaFiles.read(log);
     if (entry.isPresent() && found.isPresent()) {
@@ -98,7 +98,7 @@ public final class MetaFileCopy {
     return now.members < first && before.get().members < first;
   }
 
-  private Optional<Seen> seen() throws IOException {
+  private Optional<Values> current() throws IOException {
     Path meta = log.resolve("raft-meta");
     Optional<MetaFiles.Vote> vote = Files.exists(meta) ? MetaFiles.vote(meta) : Optional.empty();
     if (vote.isEmpty()) {
@@ -107,23 +107,23 @@ public final class MetaFileCopy {
     Optional<byte[]> members = MetaFiles.read(log);
     long index = members.map(bytes -> MetaFiles.configuration(bytes).orElse(-1)).orElse(-1L);
     return Optional
-        .of(new Seen(vote.get().term(), vote.get().votedFor(), index, members.map(MetaFileCopy::sum).orElse(0L)));
+        .of(new Values(vote.get().term(), vote.get().votedFor(), index, members.map(MetaFileCopy::sum).orElse(0L)));
   }
 
   /** The stored copy; empty if there is none or it is corrupt, in which case there is nothing to compare with. */
-  private Optional<Seen> noted() throws IOException {
+  private Optional<Values> saved() throws IOException {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).lines().toList();
     try {
       String[] members = lines.get(2).split(" ", -1);
-      Seen seen = new Seen(Long.parseLong(lines.getFirst().substring("term ".length())),
+      Values values = new Values(Long.parseLong(lines.getFirst().substring("term ".length())),
           lines.get(1).substring("vote ".length()), Long.parseLong(members[1]),
           HexFormat.fromHexDigitsToLong(members[2]));
       long sum = HexFormat.fromHexDigitsToLong(lines.getLast().substring("sum ".length()));
-      return lines.size() == LINES && sum == sum(seen.lines().getBytes(StandardCharsets.UTF_8))
-          ? Optional.of(seen)
+      return lines.size() == LINES && sum == sum(values.lines().getBytes(StandardCharsets.UTF_8))
+          ? Optional.of(values)
           : Optional.empty();
     } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
       return Optional.empty();

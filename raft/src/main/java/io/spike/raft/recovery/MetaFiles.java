@@ -95,12 +95,12 @@ public final class MetaFiles {
   }
 
   /** Adopts a peer's configuration if it is newer than the local one. */
-  static void adopt(Path log, byte[] theirs) throws IOException {
+  static void adopt(Path log, byte[] peerConfiguration) throws IOException {
     Optional<byte[]> own = read(log);
     long index = own.map(bytes -> configuration(bytes).orElse(-1)).orElse(-1L);
-    if (configuration(theirs).orElse(-1) <= index) {
+    if (configuration(peerConfiguration).orElse(-1) <= index) {
       return;
     }
-    FileTrees.write(log.resolve("raft-meta.conf"), theirs);
+    FileTrees.write(log.resolve("raft-meta.conf"), peerConfiguration);
   }
 }

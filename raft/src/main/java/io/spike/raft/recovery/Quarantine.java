@@ -19,10 +19,10 @@ public final class Quarantine {
 
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
 
-  private final Path place;
+  private final Path location;
 
   public Quarantine(RaftSettings settings) {
-    place = parent(settings.directory());
+    location = parent(settings.directory());
   }
 
   /** Quarantines a corrupt directory with {@link #move}; returns the destination. */
@@ -45,25 +45,25 @@ public final class Quarantine {
    * directory is absent.
    */
   private Path move(Path directory, String name) throws IOException {
-    Path aside = place.resolve(name);
+    Path target = location.resolve(name);
     if (Files.exists(directory)) {
-      if (Files.exists(aside)) {
-        LOG.warn("deleting previously quarantined {} to make room for {}", aside, directory);
-        FileTrees.delete(aside);
+      if (Files.exists(target)) {
+        LOG.warn("deleting previously quarantined {} to make room for {}", target, directory);
+        FileTrees.delete(target);
       }
-      Files.move(directory, aside, StandardCopyOption.ATOMIC_MOVE);
-      FileTrees.force(place);
+      Files.move(directory, target, StandardCopyOption.ATOMIC_MOVE);
+      FileTrees.force(location);
       FileTrees.force(parent(directory));
     }
-    return aside;
+    return target;
   }
 
   /** Deletes all quarantined files, since they may hold data that must be erased. */
   public void delete() throws IOException {
-    try (DirectoryStream<Path> kept = Files.newDirectoryStream(place, "*.{damaged,replaced}")) {
-      for (Path aside : kept) {
-        LOG.warn("deleting quarantined {} because it may contain destroyed values", aside);
-        FileTrees.delete(aside);
+    try (DirectoryStream<Path> kept = Files.newDirectoryStream(location, "*.{damaged,replaced}")) {
+      for (Path target : kept) {
+        LOG.warn("deleting quarantined {} because it may contain destroyed values", target);
+        FileTrees.delete(target);
       }
     }
   }

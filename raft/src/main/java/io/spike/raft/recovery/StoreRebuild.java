@@ -32,13 +32,13 @@ public final class StoreRebuild {
   private final RaftSettings settings;
   private final NodeDirectory directory;
   private final ReplicaFiles<?> files;
-  private final PeerBroadcast questions;
+  private final PeerBroadcast broadcast;
 
-  public StoreRebuild(RaftSettings settings, NodeDirectory directory, ReplicaFiles<?> files, PeerBroadcast questions) {
+  public StoreRebuild(RaftSettings settings, NodeDirectory directory, ReplicaFiles<?> files, PeerBroadcast broadcast) {
     this.settings = settings;
     this.directory = directory;
     this.files = files;
-    this.questions = questions;
+    this.broadcast = broadcast;
   }
 
   /** Blocks until the store is gone and the newest snapshot is intact and connects to the log. */
@@ -53,12 +53,12 @@ public final class StoreRebuild {
     if (!own) {
       fetch(snapshots, needed);
     }
-    Path aside = new Quarantine(settings).damaged(files.directory(), "store");
+    Path quarantined = new Quarantine(settings).damaged(files.directory(), "store");
     LOG.warn("{}; rebuilding the store from {} and the Raft log; the damaged copy is kept in {}", damage,
         snapshots.refresh().index() < 0
             ? "nothing"
             : (own ? "this node's snapshot " : "a peer's snapshot ") + snapshots.path(snapshots.newest()),
-        aside);
+        quarantined);
   }
 
   /** Ratis resumes from the newest snapshot, so no corrupt one may remain; the newest corrupt one is quarantined. */
@@ -70,8 +70,8 @@ public final class StoreRebuild {
         Files.createDirectories(scratch);
         files.verify(snapshot, scratch);
       } catch (DamagedException e) {
-        Path aside = new Quarantine(settings).damaged(snapshot, "snapshot");
-        LOG.warn("ignoring damaged snapshot {}: {}; moved to {}", snapshot, e.getMessage(), aside);
+        Path quarantined = new Quarantine(settings).damaged(snapshot, "snapshot");
+        LOG.warn("ignoring damaged snapshot {}: {}; moved to {}", snapshot, e.getMessage(), quarantined);
       } finally {
         FileTrees.delete(scratch);
       }
@@ -80,12 +80,12 @@ public final class StoreRebuild {
 
   private void fetch(SnapshotDirectory snapshots, long needed) throws IOException {
     SnapshotFetcher fetcher = new SnapshotFetcher(snapshots, directory.temporary(), settings.snapshotBytesPerSecond(),
-        new Inheritance(settings), questions::connect);
+        new Inheritance(settings), broadcast::connect);
     LOG.warn("no intact local snapshot reaches the first Raft log entry, {}; requesting one from a peer",
         needed + 1);
     while (true) {
       try {
-        fetcher.fetch(needed - 1, questions.names());
+        fetcher.fetch(needed - 1, broadcast.names());
         break;
       } catch (IOException e) {
         LOG.warn("no peer provided a snapshot that covers Raft index {}: {}", needed, e.getMessage());
@@ -93,13 +93,13 @@ public final class StoreRebuild {
       }
     }
     // The snapshot may extend beyond the local log, and so hide a membership change that this node would never see.
-    List<PeerBroadcast.Answer> answers = questions.ask(PeerRpc.Kind.VOTERS, new byte[0]);
-    for (PeerBroadcast.Answer answer : answers) {
-      if (answer.granted()) {
-        MetaFiles.adopt(directory.log(), answer.content());
+    List<PeerBroadcast.Answer> responses = broadcast.ask(PeerRpc.Kind.VOTERS, new byte[0]);
+    for (PeerBroadcast.Answer response : responses) {
+      if (response.granted()) {
+        MetaFiles.adopt(directory.log(), response.content());
       }
     }
-    new MetaFileCopy(directory.log()).take();
+    new MetaFileCopy(directory.log()).save();
   }
 
   /** Waits before recovery retries a request to its peers; throws if the thread is interrupted. */

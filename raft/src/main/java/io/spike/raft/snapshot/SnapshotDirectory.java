@@ -106,13 +106,13 @@ public final class SnapshotDirectory implements StateMachineStorage {
   /** Moves a complete, durable directory in as the snapshot of {@code at}. */
   void adopt(Path complete, RaftPosition at) throws IOException {
     Files.createDirectories(directory);
-    Path place = path(at);
-    if (Files.exists(place)) {
+    Path target = path(at);
+    if (Files.exists(target)) {
       // The same position has the same content on every node.
       FileTrees.delete(complete);
       return;
     }
-    Files.move(complete, place, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(complete, target, StandardCopyOption.ATOMIC_MOVE);
     FileTrees.force(directory);
   }
 

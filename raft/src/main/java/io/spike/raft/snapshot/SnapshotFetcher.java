@@ -43,16 +43,16 @@ public final class SnapshotFetcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
   private static final int ATTEMPTS = 5;
-  private static final int PIECE_ATTEMPTS = 5;
+  private static final int CHUNK_ATTEMPTS = 5;
   /** Checksumming a large store may take a while; a dead peer is noticed much sooner. */
-  private static final Duration LIST_LIMIT = Duration.ofMinutes(15);
-  private static final Duration PIECE_LIMIT = Duration.ofSeconds(20);
+  private static final Duration MANIFEST_TIMEOUT = Duration.ofMinutes(15);
+  private static final Duration CHUNK_TIMEOUT = Duration.ofSeconds(20);
   /** Glob for all files that a fetch leaves in the scratch directory. */
-  private static final String REMAINS = "install.*";
+  private static final String LEFTOVERS = "install.*";
   /** Holds the completed files of the snapshot being fetched. */
-  private static final String WHOLE = "install.files";
+  private static final String COMPLETE = "install.files";
   /** Name prefix of the one incomplete file; its size and checksum follow. */
-  private static final String PART = "install.part.";
+  private static final String PARTIAL = "install.part.";
 
   private final SnapshotDirectory snapshots;
   private final Path temporary;
@@ -104,7 +104,7 @@ public final class SnapshotFetcher {
 
   private RaftPosition fetchFrom(PeerChannel channel, long moreThan) throws IOException {
     Manifest manifest = Manifest.decode(ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.NEWEST,
-        CallOptions.DEFAULT.withDeadlineAfter(LIST_LIMIT), SnapshotService.askNewest(moreThan)));
+        CallOptions.DEFAULT.withDeadlineAfter(MANIFEST_TIMEOUT), SnapshotService.askNewest(moreThan)));
     RaftPosition at = manifest.at();
     if (at.index() <= moreThan) {
       throw new IOException("the peer's snapshot at index " + at.index() + " is not newer than index " + moreThan);
@@ -113,48 +113,48 @@ public final class SnapshotFetcher {
       return at;
     }
     inheritance.begin("a snapshot came from another node and may still contain destroyed values");
-    Path target = temporary.resolve(WHOLE);
+    Path target = temporary.resolve(COMPLETE);
     Files.createDirectories(target);
-    dropOthers(manifest, target);
-    Pace pace = new Pace(bytesPerSecond);
+    deleteStaleFiles(manifest, target);
+    Throttle throttle = new Throttle(bytesPerSecond);
     for (Manifest.Entry file : manifest.files()) {
-      fetchFile(channel, at, file, target, pace);
+      fetchFile(channel, at, file, target, throttle);
     }
     FileTrees.forceAll(target);
     snapshots.adopt(target, at);
     LOG.info("fetched snapshot {}: {} files, {} bytes over the network", snapshots.path(at), manifest.files().size(),
-        pace.bytes);
+        throttle.bytes);
     return at;
   }
 
   /** Deletes the leftovers of failed attempts. Do not call during a fetch. */
   public void dropRemains() throws IOException {
-    dropBut(Set.of());
+    deleteAllExcept(Set.of());
   }
 
   /**
    * An earlier attempt may have fetched a different snapshot; files that this one lacks would only waste disk space.
    */
-  private void dropOthers(Manifest manifest, Path target) throws IOException {
-    Set<Path> wanted = manifest.files().stream().map(file -> target.resolve(file.name())).collect(Collectors.toSet());
-    List<Path> there;
+  private void deleteStaleFiles(Manifest manifest, Path target) throws IOException {
+    Set<Path> expected = manifest.files().stream().map(file -> target.resolve(file.name())).collect(Collectors.toSet());
+    List<Path> existing;
     try (Stream<Path> found = Files.walk(target)) {
-      there = found.filter(Files::isRegularFile).toList();
+      existing = found.filter(Files::isRegularFile).toList();
     }
-    for (Path file : there) {
-      if (!wanted.contains(file)) {
+    for (Path file : existing) {
+      if (!expected.contains(file)) {
         Files.delete(file);
       }
     }
-    dropBut(Stream.concat(Stream.of(target), manifest.files().stream().map(this::part)).collect(Collectors.toSet()));
+    deleteAllExcept(Stream.concat(Stream.of(target), manifest.files().stream().map(this::partialFile)).collect(Collectors.toSet()));
   }
 
-  private void dropBut(Set<Path> kept) throws IOException {
+  private void deleteAllExcept(Set<Path> kept) throws IOException {
     if (!Files.isDirectory(temporary)) {
       return;
     }
-    try (DirectoryStream<Path> remains = Files.newDirectoryStream(temporary, REMAINS)) {
-      for (Path one : remains) {
+    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(temporary, LEFTOVERS)) {
+      for (Path one : leftovers) {
         if (!kept.contains(one)) {
           FileTrees.delete(one);
         }
@@ -166,48 +166,48 @@ public final class SnapshotFetcher {
    * The path of an incomplete file. It is named by its content, so that another file's partial download is never
    * resumed.
    */
-  private Path part(Manifest.Entry file) {
-    return temporary.resolve(PART + file.size() + "." + HexFormat.of().toHexDigits(file.checksum()));
+  private Path partialFile(Manifest.Entry file) {
+    return temporary.resolve(PARTIAL + file.size() + "." + HexFormat.of().toHexDigits(file.checksum()));
   }
 
-  private void fetchFile(PeerChannel channel, RaftPosition at, Manifest.Entry file, Path target, Pace pace)
+  private void fetchFile(PeerChannel channel, RaftPosition at, Manifest.Entry file, Path target, Throttle throttle)
       throws IOException {
-    Path place = target.resolve(file.name());
-    Files.createDirectories(Optional.ofNullable(place.getParent()).orElse(target));
-    if (file.matches(place)) {
+    Path destination = target.resolve(file.name());
+    Files.createDirectories(Optional.ofNullable(destination.getParent()).orElse(target));
+    if (file.matches(destination)) {
       return;
     }
-    Files.deleteIfExists(place);
+    Files.deleteIfExists(destination);
     for (Path own : ownCopies(file.name())) {
       if (file.matches(own)) {
-        Files.createLink(place, own);
+        Files.createLink(destination, own);
         return;
       }
     }
-    Path part = part(file);
-    try (FileChannel out = FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+    Path partialFile = partialFile(file);
+    try (FileChannel out = FileChannel.open(partialFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (out.size() >= file.size()) {
         // Complete but wrong: start over.
         out.truncate(0);
       }
       long offset = out.size();
       while (offset < file.size()) {
-        byte[] piece = piece(channel, SnapshotService.askRead(at, file.name(), offset, SnapshotService.MAX_PIECE));
-        if (piece.length == 0) {
+        byte[] chunk = fetchChunk(channel, SnapshotService.readRequest(at, file.name(), offset, SnapshotService.MAX_CHUNK));
+        if (chunk.length == 0) {
           throw new IOException("snapshot file " + file.name() + " ends at " + offset + " instead of " + file.size());
         }
-        ByteBuffer bytes = ByteBuffer.wrap(piece);
+        ByteBuffer bytes = ByteBuffer.wrap(chunk);
         while (bytes.hasRemaining()) {
           offset += out.write(bytes, offset);
         }
-        pace.took(piece.length);
+        throttle.acquire(chunk.length);
       }
     }
-    if (!file.matches(part)) {
-      Files.delete(part);
+    if (!file.matches(partialFile)) {
+      Files.delete(partialFile);
       throw new IOException("checksum mismatch in downloaded snapshot file " + file.name());
     }
-    Files.move(part, place, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(partialFile, destination, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private List<Path> ownCopies(String name) throws IOException {
@@ -219,13 +219,13 @@ public final class SnapshotFetcher {
   }
 
   /** Retries this peer before trying another, whose snapshot has different files and would restart the download. */
-  private static byte[] piece(PeerChannel channel, byte[] question) {
+  private static byte[] fetchChunk(PeerChannel channel, byte[] request) {
     for (int attempt = 1;; attempt++) {
       try {
         return ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.READ,
-            CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(PIECE_LIMIT), question);
+            CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(CHUNK_TIMEOUT), request);
       } catch (StatusRuntimeException e) {
-        if (attempt == PIECE_ATTEMPTS || Thread.currentThread().isInterrupted()
+        if (attempt == CHUNK_ATTEMPTS || Thread.currentThread().isInterrupted()
             || e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
           throw e;
         }
@@ -235,16 +235,16 @@ public final class SnapshotFetcher {
   }
 
   /** Keeps the average rate below a limit. */
-  private static final class Pace {
+  private static final class Throttle {
     private final long bytesPerSecond;
     private final long start = System.nanoTime();
     private long bytes;
 
-    Pace(long bytesPerSecond) {
+    Throttle(long bytesPerSecond) {
       this.bytesPerSecond = bytesPerSecond;
     }
 
-    void took(int more) {
+    void acquire(int more) {
       bytes += more;
       long due = (long) (bytes * 1e9 / bytesPerSecond);
       LockSupport.parkNanos(due - (System.nanoTime() - start));

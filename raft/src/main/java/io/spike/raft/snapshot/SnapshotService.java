@@ -26,32 +26,32 @@ public final class SnapshotService {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotService.class);
   /** Largest chunk in one response. */
-  static final int MAX_PIECE = 1 << 20;
+  static final int MAX_CHUNK = 1 << 20;
 
   /** Makes a snapshot that covers more than an index, when this node can; may block for seconds. */
   @FunctionalInterface
-  public interface Fresh {
+  public interface Creator {
     void cover(long index) throws IOException;
   }
 
   private final SnapshotDirectory snapshots;
-  private final Fresh fresh;
+  private final Creator creator;
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock. */
   private final Checksums checksums = new Checksums();
   /** The manifest last served; guarded by lock. */
   private @Nullable Manifest last;
 
-  public SnapshotService(SnapshotDirectory snapshots, Fresh fresh) {
+  public SnapshotService(SnapshotDirectory snapshots, Creator creator) {
     this.snapshots = snapshots;
-    this.fresh = fresh;
+    this.creator = creator;
   }
 
   /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(Grpc.SNAPSHOTS)
-        .addMethod(Grpc.NEWEST, ServerCalls.asyncUnaryCall((question, answer) -> serve(answer, () -> newest(question))))
-        .addMethod(Grpc.READ, ServerCalls.asyncUnaryCall((question, answer) -> serve(answer, () -> read(question))))
+        .addMethod(Grpc.NEWEST, ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> newest(request))))
+        .addMethod(Grpc.READ, ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> read(request))))
         .build();
   }
 
@@ -61,7 +61,7 @@ public final class SnapshotService {
   }
 
   /** Encodes a request for a chunk of a file; the response is shorter only at the end of the file. */
-  static byte[] askRead(RaftPosition at, String name, long offset, int length) throws IOException {
+  static byte[] readRequest(RaftPosition at, String name, long offset, int length) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeLong(at.term());
@@ -72,10 +72,10 @@ public final class SnapshotService {
     return bytes.toByteArray();
   }
 
-  private byte[] newest(byte[] question) throws IOException {
-    long moreThan = new DataInputStream(new ByteArrayInputStream(question)).readLong();
+  private byte[] newest(byte[] request) throws IOException {
+    long moreThan = new DataInputStream(new ByteArrayInputStream(request)).readLong();
     if (snapshots.newest().index() <= moreThan) {
-      fresh.cover(moreThan);
+      creator.cover(moreThan);
     }
     RaftPosition at = snapshots.newest();
     if (at.index() <= moreThan) {
@@ -103,32 +103,32 @@ public final class SnapshotService {
     }
   }
 
-  private byte[] read(byte[] question) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(question));
+  private byte[] read(byte[] request) throws IOException {
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(request));
     RaftPosition at = new RaftPosition(in.readLong(), in.readLong());
     // The constructor rejects names that escape the snapshot directory.
-    Manifest.Entry wanted = new Manifest.Entry(in.readUTF(), 0, 0);
+    Manifest.Entry requested = new Manifest.Entry(in.readUTF(), 0, 0);
     long offset = in.readLong();
-    int length = Math.clamp(in.readInt(), 0, MAX_PIECE);
+    int length = Math.clamp(in.readInt(), 0, MAX_CHUNK);
     snapshots.use(at);
-    Path file = snapshots.path(at).resolve(wanted.name());
-    ByteBuffer piece = ByteBuffer.allocate(length);
+    Path file = snapshots.path(at).resolve(requested.name());
+    ByteBuffer chunk = ByteBuffer.allocate(length);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       int read = 0;
-      while (piece.hasRemaining() && read >= 0) {
-        read = channel.read(piece, offset + piece.position());
+      while (chunk.hasRemaining() && read >= 0) {
+        read = channel.read(chunk, offset + chunk.position());
       }
     }
-    return Arrays.copyOf(piece.array(), piece.position());
+    return Arrays.copyOf(chunk.array(), chunk.position());
   }
 
-  private interface Answer {
+  private interface Response {
     byte[] get() throws IOException;
   }
 
-  private static void serve(StreamObserver<byte[]> out, Answer answer) {
+  private static void serve(StreamObserver<byte[]> out, Response response) {
     try {
-      byte[] content = answer.get();
+      byte[] content = response.get();
       out.onNext(content);
       out.onCompleted();
     } catch (IOException | RuntimeException e) {

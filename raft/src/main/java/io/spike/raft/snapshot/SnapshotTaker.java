@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotTaker implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration RETRY_DELAY = Duration.ofMillis(10);
-  private static final Duration SOMETHING_TO_COVER = Duration.ofSeconds(10);
+  private static final Duration NEW_ENTRY_TIMEOUT = Duration.ofSeconds(10);
 
   /** The group operations that snapshots need. */
   public interface Group {
@@ -63,7 +63,7 @@ public final class SnapshotTaker implements AutoCloseable {
   private final LongSupplier bytesSinceLast;
   private final Executor executor;
   private final ThreadPoolExecutor worker;
-  private final AtomicBoolean dueUnderWay = new AtomicBoolean();
+  private final AtomicBoolean scheduledInProgress = new AtomicBoolean();
 
   /**
    * @param waiters signal when the replica has advanced
@@ -99,9 +99,9 @@ public final class SnapshotTaker implements AutoCloseable {
 
   /** Takes a snapshot if enough was written since the last one, and deletes old ones. Called periodically. */
   public void watch() {
-    if (due() && !group.installing() && dueUnderWay.compareAndSet(false, true)) {
+    if (isDue() && !group.installing() && scheduledInProgress.compareAndSet(false, true)) {
       take().whenComplete((_, error) -> {
-        dueUnderWay.set(false);
+        scheduledInProgress.set(false);
         if (error != null) {
           LOG.warn("scheduled snapshot failed: {}", error.getMessage());
         }
@@ -112,7 +112,7 @@ public final class SnapshotTaker implements AutoCloseable {
     }
   }
 
-  private boolean due() {
+  private boolean isDue() {
     return bytesSinceLast.getAsLong() >= settings.snapshotEveryBytes()
         || replica.applied().index() - snapshots.newest().index() >= settings.snapshotEveryEntries();
   }
@@ -144,8 +144,8 @@ public final class SnapshotTaker implements AutoCloseable {
   /** Takes a snapshot for a peer that needs one beyond {@code index}. Blocks. */
   public void coverMoreThan(long index) throws IOException {
     try {
-      Deadline until = Deadline.in(SOMETHING_TO_COVER);
-      while (replica.applied().index() <= index && group.leads() && !until.passed()) {
+      Deadline until = Deadline.in(NEW_ENTRY_TIMEOUT);
+      while (replica.applied().index() <= index && group.leads() && !until.hasPassed()) {
         // Nothing was written since the entries were purged, so append an entry to cover.
         long next = replica.applied().index() + 1;
         group.nudge();
@@ -201,25 +201,25 @@ public final class SnapshotTaker implements AutoCloseable {
      * previous snapshot. A negative index means that the replica is being replaced or closed, so a retry is pointless.
      */
     private long cover(long target) throws IOException, InterruptedException, ExecutionException {
-      Deadline late = Deadline.in(LIMIT);
-      long covered = ask(late);
+      Deadline deadline = Deadline.in(TIMEOUT);
+      long covered = requestSnapshot(deadline);
       while (covered >= 0 && covered < target) {
-        if (late.passed()) {
-          throw new IOException("Raft entry " + target + " was not applied within " + LIMIT.toSeconds() + " s");
+        if (deadline.hasPassed()) {
+          throw new IOException("Raft entry " + target + " was not applied within " + TIMEOUT.toSeconds() + " s");
         }
         Thread.sleep(RETRY_DELAY);
-        covered = ask(late);
+        covered = requestSnapshot(deadline);
       }
       return covered;
     }
 
     /** Retries if the stale timer of an earlier, completed request fails this one, as happens with Ratis 3.3.0. */
-    private long ask(Deadline late) throws IOException, InterruptedException, ExecutionException {
+    private long requestSnapshot(Deadline deadline) throws IOException, InterruptedException, ExecutionException {
       while (true) {
         try {
-          return group.snapshot(LIMIT).get();
+          return group.snapshot(TIMEOUT).get();
         } catch (ExecutionException e) {
-          if (!(e.getCause() instanceof TimeoutIOException) || late.passed()) {
+          if (!(e.getCause() instanceof TimeoutIOException) || deadline.hasPassed()) {
             throw e;
           }
         }

@@ -7,31 +7,31 @@ package io.spike.raft.write;
  */
 final class BatchLinger {
 
-  private static final int MAX_WITHOUT = 63;
+  private static final int MAX_BACKOFF = 63;
 
   /** The number of entries that skip the wait after an unsuccessful one, and how many of them are left. */
-  private int without;
+  private int backoff;
   private int left;
 
   /**
    * Computes what to wait for after an entry, just before its callers get their responses.
    *
-   * @param answered the number of those callers
+   * @param completed the number of those callers
    * @param queued proposals already queued
    * @return the queue size to wait for: 15/16 of their sum, or {@code queued} to not wait
    */
-  int expected(int answered, int queued) {
+  int expected(int completed, int queued) {
     if (left > 0) {
       left--;
       return queued;
     }
-    int all = answered + queued;
+    int all = completed + queued;
     return all - all / 16;
   }
 
   /** Records whether the expected proposals arrived. */
-  void waited(boolean came) {
-    without = came ? without / 2 : Math.min(2 * without + 1, MAX_WITHOUT);
-    left = without;
+  void waited(boolean arrived) {
+    backoff = arrived ? backoff / 2 : Math.min(2 * backoff + 1, MAX_BACKOFF);
+    left = backoff;
   }
 }

@@ -33,19 +33,19 @@ public final class Batcher {
   public static final int MAX_PROPOSAL_BYTES = 7 << 19;
   static final int MAX_QUEUED = 8192;
   static final long MAX_QUEUED_BYTES = MemoryBudget.PROCESS.heapShare(64 << 20);
-  private static final Duration LONGEST_WAIT = Duration.ofMillis(20);
+  private static final Duration MAX_LINGER = Duration.ofMillis(20);
 
   private record Item(byte[] proposal, CompletableFuture<byte[]> outcome) {}
 
   private final Function<byte[], CompletableFuture<byte[]>> append;
   private final BooleanSupplier leads;
   private final Supplier<CompletableFuture<Long>> stamps;
-  private final BiConsumer<Runnable, Duration> later;
+  private final BiConsumer<Runnable, Duration> scheduler;
   private final Executor executor;
   private final ReentrantLock lock = new ReentrantLock();
   /** These are guarded by lock. */
   private final ArrayDeque<Item> queue = new ArrayDeque<>();
-  private final BatchLinger returning = new BatchLinger();
+  private final BatchLinger linger = new BatchLinger();
   private int queuedBytes;
   private boolean inFlight;
   /** How many proposals the next entry is waiting for, 0 if it is not waiting. {@code inFlight} stays set meanwhile. */
@@ -59,15 +59,15 @@ public final class Batcher {
    * @param append appends one entry; fails with {@link AppendFailure}
    * @param leads whether this node is the leader and ready
    * @param stamps supplies an entry's timestamp, nanoseconds since 1970; never fails, but may complete later
-   * @param later runs a task after a delay, on another thread
+   * @param scheduler runs a task after a delay, on another thread
    * @param executor sends responses, so that callers never delay apply; must start tasks roughly in submission order
    */
   public Batcher(Function<byte[], CompletableFuture<byte[]>> append, BooleanSupplier leads,
-      Supplier<CompletableFuture<Long>> stamps, BiConsumer<Runnable, Duration> later, Executor executor) {
+      Supplier<CompletableFuture<Long>> stamps, BiConsumer<Runnable, Duration> scheduler, Executor executor) {
     this.append = append;
     this.leads = leads;
     this.stamps = stamps;
-    this.later = later;
+    this.scheduler = scheduler;
     this.executor = executor;
   }
 
@@ -93,7 +93,7 @@ public final class Batcher {
       }
       queue.add(item);
       queuedBytes += proposal.length;
-      if (!held && (!inFlight || awaited > 0 && haveCome())) {
+      if (!held && (!inFlight || awaited > 0 && isBatchReady())) {
         batch = take();
       }
     } finally {
@@ -184,7 +184,7 @@ public final class Batcher {
     refuse(all, new UnavailableException(reason, message));
   }
 
-  private boolean haveCome() {
+  private boolean isBatchReady() {
     return queue.size() >= awaited || queuedBytes >= MAX_BATCH_BYTES;
   }
 
@@ -192,7 +192,7 @@ public final class Batcher {
   private List<Item> take() {
     turn++;
     if (awaited > 0) {
-      returning.waited(haveCome());
+      linger.waited(isBatchReady());
       awaited = 0;
     }
     List<Item> batch = new ArrayList<>();
@@ -223,7 +223,7 @@ public final class Batcher {
           long took = System.nanoTime() - began;
           int expected = expected(reply == null ? 0 : batch.size());
           try {
-            answer(batch, reply, failure);
+            complete(batch, reply, failure);
           } finally {
             // Queued after the responses, since some of those callers resubmit immediately.
             executor.execute(() -> next(expected, took));
@@ -231,10 +231,10 @@ public final class Batcher {
         }));
   }
 
-  private int expected(int answered) {
+  private int expected(int completed) {
     lock.lock();
     try {
-      return Math.min(returning.expected(answered, queue.size()), MAX_PROPOSALS);
+      return Math.min(linger.expected(completed, queue.size()), MAX_PROPOSALS);
     } finally {
       lock.unlock();
     }
@@ -256,7 +256,7 @@ public final class Batcher {
       lock.unlock();
     }
     if (waits) {
-      later.accept(() -> start(after), Duration.ofNanos(Math.min(nanos, LONGEST_WAIT.toNanos())));
+      scheduler.accept(() -> start(after), Duration.ofNanos(Math.min(nanos, MAX_LINGER.toNanos())));
     } else {
       start(after);
     }
@@ -296,7 +296,7 @@ public final class Batcher {
     }
   }
 
-  private void answer(List<Item> batch, byte @Nullable [] reply, @Nullable Throwable error) {
+  private void complete(List<Item> batch, byte @Nullable [] reply, @Nullable Throwable error) {
     if (reply == null) {
       Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
       boolean unknown = !(cause instanceof AppendFailure failure) || failure.unknown();

@@ -7,10 +7,10 @@ import java.time.Instant;
 public record Deadline(long nanos) {
 
   /** Further away than any caller waits; keeps the arithmetic from overflowing. */
-  private static final Duration FARTHEST = Duration.ofDays(1);
+  private static final Duration MAX_DURATION = Duration.ofDays(1);
 
   public static Deadline in(Duration duration) {
-    Duration bounded = duration.compareTo(FARTHEST) > 0 ? FARTHEST : duration;
+    Duration bounded = duration.compareTo(MAX_DURATION) > 0 ? MAX_DURATION : duration;
     return new Deadline(System.nanoTime() + bounded.toNanos());
   }
 
@@ -19,18 +19,18 @@ public record Deadline(long nanos) {
     return in(Duration.between(Instant.now(), instant));
   }
 
-  public boolean passed() {
-    return left() <= 0;
+  public boolean hasPassed() {
+    return remainingNanos() <= 0;
   }
 
   /** Nanoseconds left, negative afterwards. */
-  public long left() {
+  public long remainingNanos() {
     return nanos - System.nanoTime();
   }
 
   /** The shorter of the remaining time and {@code limit}. */
   public Duration within(Duration limit) {
-    Duration left = Duration.ofNanos(Math.max(0, left()));
+    Duration left = Duration.ofNanos(Math.max(0, remainingNanos()));
     return left.compareTo(limit) < 0 ? left : limit;
   }
 }

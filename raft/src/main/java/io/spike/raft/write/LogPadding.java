@@ -45,14 +45,14 @@ public final class LogPadding {
     for (long i = 0; i < large; i++) {
       append.apply(BatchFrame.filler(stamp.get(), bytes)).join();
     }
-    Deque<CompletableFuture<byte[]>> underWay = new ArrayDeque<>();
+    Deque<CompletableFuture<byte[]>> inFlight = new ArrayDeque<>();
     for (long i = 0; i < keptEntries + 1; i++) {
-      if (underWay.size() == IN_FLIGHT) {
-        underWay.remove().join();
+      if (inFlight.size() == IN_FLIGHT) {
+        inFlight.remove().join();
       }
-      underWay.add(append.apply(BatchFrame.filler(stamp.get(), 0)));
+      inFlight.add(append.apply(BatchFrame.filler(stamp.get(), 0)));
     }
-    underWay.forEach(CompletableFuture::join);
+    inFlight.forEach(CompletableFuture::join);
   }
 
   /**
@@ -61,7 +61,7 @@ public final class LogPadding {
    */
   public static void awaitFollowers(BooleanSupplier followersHaveIt, Duration limit) throws InterruptedException {
     Deadline deadline = Deadline.in(limit);
-    while (!followersHaveIt.getAsBoolean() && !deadline.passed()) {
+    while (!followersHaveIt.getAsBoolean() && !deadline.hasPassed()) {
       Thread.sleep(POLL);
     }
   }

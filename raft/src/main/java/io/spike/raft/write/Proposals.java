@@ -40,35 +40,35 @@ public final class Proposals {
   }
 
   public CompletableFuture<byte[]> submit(byte[] proposal, Instant deadline) {
-    return submitter.run(Deadline.at(deadline), limit -> propose(proposal, limit), this::again);
+    return submitter.run(Deadline.at(deadline), limit -> propose(proposal, limit), this::isRetryable);
   }
 
   private CompletableFuture<byte[]> propose(byte[] proposal, Duration limit) {
-    String leads = leader.get();
+    String leaderName = leader.get();
     if (closing.getAsBoolean()) {
       return failed(Reason.CLOSED, "this node is shutting down");
     }
-    if (self.equals(leads)) {
+    if (self.equals(leaderName)) {
       return batcher.submit(proposal);
     }
-    PeerClient client = leads == null ? null : clients.get(leads);
+    PeerClient client = leaderName == null ? null : clients.get(leaderName);
     if (client == null) {
       return failed(Reason.NO_LEADER, "no leader is known");
     }
     if (proposal.length > Batcher.MAX_PROPOSAL_BYTES) {
       return batcher.submit(proposal);
     }
-    CompletableFuture<byte[]> answer = client.ask(PeerRpc.Kind.PROPOSE, proposal, limit);
+    CompletableFuture<byte[]> response = client.ask(PeerRpc.Kind.PROPOSE, proposal, limit);
     String now = leader.get();
-    if (now != null && !now.equals(leads)) {
+    if (now != null && !now.equals(leaderName)) {
       // The leader change was signalled before this request was registered, so abandon it now.
       client.giveUpProposals();
     }
-    return answer;
+    return response;
   }
 
   /** Whether another attempt may help. */
-  public boolean again(UnavailableException failure) {
+  public boolean isRetryable(UnavailableException failure) {
     return switch (failure.reason()) {
       case NO_LEADER, NOT_LEADER, NO_MAJORITY, UNKNOWN_OUTCOME -> true;
       // Another node's shutdown is no reason to give up; if it is this node's, the next attempt reports that.

@@ -42,12 +42,12 @@ public final class Submitter {
    * The result of the first successful attempt. It completes on that attempt's thread, so callbacks must not block.
    *
    * @param attempt makes one attempt with the given timeout; fails with {@link UnavailableException}
-   * @param again which failures are retryable
+   * @param retryable which failures are retryable
    */
   public <T extends @Nullable Object> CompletableFuture<T> run(Deadline deadline,
       Function<Duration, CompletableFuture<T>> attempt,
-      Function<UnavailableException, Boolean> again) {
-    Run<T> run = new Run<>(deadline, attempt, again);
+      Function<UnavailableException, Boolean> retryable) {
+    Run<T> run = new Run<>(deadline, attempt, retryable);
     running.add(run);
     run.next();
     if (closed) {
@@ -62,8 +62,8 @@ public final class Submitter {
    */
   public void expire() {
     for (Run<?> run : running) {
-      if (run.deadline.passed()) {
-        executor.execute(run::late);
+      if (run.deadline.hasPassed()) {
+        executor.execute(run::timeOut);
       }
     }
   }
@@ -75,10 +75,10 @@ public final class Submitter {
   }
 
   private final class Run<T extends @Nullable Object> {
-    private static final Duration ATTEMPT_LIMIT = Duration.ofSeconds(5);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
     private final Deadline deadline;
     private final Function<Duration, CompletableFuture<T>> attempt;
-    private final Function<UnavailableException, Boolean> again;
+    private final Function<UnavailableException, Boolean> retryable;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private volatile boolean attempting;
     private volatile boolean unknownSeen;
@@ -86,22 +86,22 @@ public final class Submitter {
     private long retries;
 
     Run(Deadline deadline, Function<Duration, CompletableFuture<T>> attempt,
-        Function<UnavailableException, Boolean> again) {
+        Function<UnavailableException, Boolean> retryable) {
       this.deadline = deadline;
       this.attempt = attempt;
-      this.again = again;
+      this.retryable = retryable;
     }
 
     void next() {
       if (result.isDone()) {
         return;
       }
-      if (deadline.passed()) {
-        late();
+      if (deadline.hasPassed()) {
+        timeOut();
         return;
       }
       attempting = true;
-      attempt.apply(deadline.within(ATTEMPT_LIMIT)).whenComplete(this::ended);
+      attempt.apply(deadline.within(ATTEMPT_TIMEOUT)).whenComplete(this::ended);
     }
 
     private void ended(T value, @Nullable Throwable error) {
@@ -117,14 +117,14 @@ public final class Submitter {
       unknownSeen |= failure.outcomeUnknown();
       last = failure;
       attempting = false;
-      if (!again.apply(failure)) {
+      if (!retryable.apply(failure)) {
         fail(failure);
         return;
       }
       timer.schedule(() -> executor.execute(this::next), BACKOFF.delay(retries++).toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void late() {
+    private void timeOut() {
       if (attempting) {
         unknownSeen = true;
       }
@@ -138,10 +138,10 @@ public final class Submitter {
 
     private void fail(UnavailableException failure) {
       running.remove(this);
-      Supplier<UnavailableException> told = () -> unknownSeen
+      Supplier<UnavailableException> reported = () -> unknownSeen
           ? new UnavailableException(Reason.UNKNOWN_OUTCOME, true, Optional.ofNullable(failure.getMessage()).orElse(""))
           : failure;
-      executor.execute(() -> result.completeExceptionally(told.get()));
+      executor.execute(() -> result.completeExceptionally(reported.get()));
     }
   }
 }
