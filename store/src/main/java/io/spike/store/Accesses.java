@@ -72,7 +72,7 @@ public final class Accesses {
       Unsealed open = unsealed.get();
       int number = open.tenants().number(tenant).filter(known -> !isWithoutKeys(known) && !open.isClosed(known))
           .orElse(SYSTEM);
-      return new EncryptedRecord(number, marked(BY_NAME_KEY, Unsealing.keys(open, number).encryptWaiting(content)));
+      return new EncryptedRecord(number, marked(BY_NAME_KEY, Unsealing.keys(open, number).encryptPending(content)));
     } catch (SealedException e) {
       if (!tenant.isEmpty()) {
         throw e;
@@ -94,7 +94,7 @@ public final class Accesses {
   public byte[] decrypt(int tenant, byte[] encrypted) throws UnopenableException {
     byte[] marked = Arrays.copyOfRange(encrypted, 1, encrypted.length);
     return switch (encrypted[0]) {
-      case BY_NAME_KEY -> Unsealing.keys(unsealed.get(), tenant).decryptWaiting(marked);
+      case BY_NAME_KEY -> Unsealing.keys(unsealed.get(), tenant).decryptPending(marked);
       case BY_SEAL_TIME_KEY -> decryptBySealTimeKey(marked);
       default -> throw new UnopenableException("unknown key type " + encrypted[0]);
     };
@@ -159,7 +159,7 @@ public final class Accesses {
         records.add(AccessRecord.decode(record));
       }
     } catch (UnopenableException e) {
-      throw unopened(entry, e);
+      throw undecryptable(entry, e);
     }
     return records;
   }
@@ -179,11 +179,11 @@ public final class Accesses {
       }
       return Optional.of(frame);
     } catch (UnopenableException e) {
-      throw unopened(entry, e);
+      throw undecryptable(entry, e);
     }
   }
 
-  private static IllegalStateException unopened(Entry entry, UnopenableException e) {
+  private static IllegalStateException undecryptable(Entry entry, UnopenableException e) {
     return new IllegalStateException(
         "cannot decrypt the access records of entry " + entry.header().sequence() + ": " + e.getMessage(), e);
   }

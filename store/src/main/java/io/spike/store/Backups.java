@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  */
 public final class Backups {
 
-  private static final Duration BETWEEN = Duration.ofMillis(20);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
   private final LogStore log;
   private final Supplier<Unsealed> unsealed;
@@ -84,7 +84,7 @@ public final class Backups {
       if (copy.isPresent()) {
         return copy.get();
       }
-      Thread.sleep(BETWEEN);
+      Thread.sleep(RETRY_DELAY);
     }
   }
 
@@ -106,8 +106,8 @@ public final class Backups {
       if (!Arrays.equals(replayed.root(), state.root())) {
         throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
-      boolean opens = state.initialized().sealed() || trial.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
-      if (!opens || trial.unsealing().skippedEntries() > unsealed.get().skipped().count()) {
+      boolean unsealable = state.initialized().sealed() || trial.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
+      if (!unsealable || trial.unsealing().skippedEntries() > unsealed.get().skipped().count()) {
         throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);
       }
       return backup;
@@ -117,10 +117,10 @@ public final class Backups {
   /** Restores into an empty log as an empty cluster's Raft log would, but without replication. */
   public static Backup fill(Replica empty, InputStream file) throws IOException {
     long[] index = {empty.applied().index()};
-    return BackupFile.read(file, (part, proposal) -> {
+    return BackupFile.read(file, (chunk, proposal) -> {
       byte[] reply = empty.apply(new RaftPosition(1, ++index[0]), BatchFrame.encode(0, List.of(proposal)));
       if (Outcome.decode(BatchFrame.outcomes(reply).getFirst()) instanceof Outcome.Refused refused) {
-        throw new DamagedException("chunk " + part.number() + " was rejected: " + refused.refusal(), null);
+        throw new DamagedException("chunk " + chunk.number() + " was rejected: " + refused.refusal(), null);
       }
     });
   }

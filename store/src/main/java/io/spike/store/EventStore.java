@@ -67,8 +67,8 @@ public final class EventStore implements AutoCloseable {
     this.accesses = new Accesses(log, unsealing::open);
     this.backups = new Backups(log, unsealing::open);
     this.tenantParts = new TenantParts(log, unsealing::open);
-    log.follow(unsealing);
-    log.follow(projections);
+    log.addFollower(unsealing);
+    log.addFollower(projections);
   }
 
   /**

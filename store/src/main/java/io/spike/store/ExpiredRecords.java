@@ -63,10 +63,10 @@ public final class ExpiredRecords {
     for (long sequence = from + 1; sequence <= upTo; sequence++) {
       Header header = log.requireEntry(sequence).header();
       for (Records which : Records.values()) {
-        Place place = new Place(header.tenant(), which);
-        if (which.areIn(header.kind()) && metadata.getOrDefault(place, 0) == days
+        Place category = new Place(header.tenant(), which);
+        if (which.areIn(header.kind()) && metadata.getOrDefault(category, 0) == days
             && sequence > log.retention(header.tenant()).removed(which)) {
-          found.computeIfAbsent(place, _ -> new ArrayList<>()).add(sequence);
+          found.computeIfAbsent(category, _ -> new ArrayList<>()).add(sequence);
         }
       }
     }
@@ -78,9 +78,9 @@ public final class ExpiredRecords {
    *
    * @param caller this node, with the reason as policy
    */
-  public byte[] propose(Place place, List<Long> entries, Caller caller) {
+  public byte[] propose(Place category, List<Long> entries, Caller caller) {
     Unsealed open = unsealed.get();
-    return new ControlEncrypter(open.keys().root(), Unsealing.keys(open, place.tenant), caller,
-        new AuditEvent.RecordsRemoved(place.which, List.copyOf(entries))).encrypt();
+    return new ControlEncrypter(open.keys().root(), Unsealing.keys(open, category.tenant), caller,
+        new AuditEvent.RecordsRemoved(category.which, List.copyOf(entries))).encrypt();
   }
 }

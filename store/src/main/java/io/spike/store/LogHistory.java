@@ -7,7 +7,7 @@ import io.spike.store.entry.Header;
 import io.spike.store.entry.Part;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
-import io.spike.store.projection.EntryOpener;
+import io.spike.store.projection.EntryDecryptor;
 import io.spike.store.projection.OpenedDescriptor;
 import io.spike.store.projection.Unsealed;
 import java.util.Optional;
@@ -65,7 +65,7 @@ public final class LogHistory {
    * @return empty if there is no such entry or its descriptor was removed
    */
   public Optional<OpenedDescriptor> descriptor(long sequence) {
-    return opened(sequence, Part.DESCRIPTOR, (opener, header, stored) -> opener.openedDescriptor(header, stored));
+    return opened(sequence, Part.DESCRIPTOR, (decryptor, header, stored) -> decryptor.openedDescriptor(header, stored));
   }
 
   /**
@@ -73,24 +73,24 @@ public final class LogHistory {
    * commitment; empty for other entries.
    */
   public Optional<Payload.Opened> policyText(long sequence) {
-    return opened(sequence, Part.VALUE, (opener, header, stored) -> opener.policyText(header, stored));
+    return opened(sequence, Part.VALUE, (decryptor, header, stored) -> decryptor.policyText(header, stored));
   }
 
   /** Decrypts one payload of an entry. */
   @FunctionalInterface
   private interface Opening<T> {
-    T open(EntryOpener opener, Header header, byte[] stored) throws UnopenableException;
+    T open(EntryDecryptor decryptor, Header header, byte[] stored) throws UnopenableException;
   }
 
-  private <T> Optional<T> opened(long sequence, Part part, Opening<T> opening) {
+  private <T> Optional<T> opened(long sequence, Part type, Opening<T> opening) {
     Unsealed open = unsealing.open();
-    return log.payload(sequence, part).map(stored -> {
+    return log.payload(sequence, type).map(stored -> {
       try {
         return opening.open(open.opener(), log.requireEntry(sequence).header(), stored);
       } catch (UnopenableException e) {
         // Missing tenant keys do not mean that the entry is corrupt.
         Unsealing.keys(open, log.requireEntry(sequence).header().tenant());
-        throw new IllegalStateException(part + " of entry " + sequence + " cannot be decrypted: " + e.getMessage(), e);
+        throw new IllegalStateException(type + " of entry " + sequence + " cannot be decrypted: " + e.getMessage(), e);
       }
     });
   }

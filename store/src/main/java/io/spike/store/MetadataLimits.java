@@ -8,9 +8,9 @@ import io.spike.store.entry.Subject;
 import io.spike.store.entry.Use;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.UseLimits;
-import io.spike.store.log.UsePreview;
+import io.spike.store.log.UsagePreview;
 import io.spike.store.metadata.MetadataFields;
-import io.spike.store.projection.MetadataUse;
+import io.spike.store.projection.MetadataUsage;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
@@ -77,7 +77,7 @@ public final class MetadataLimits {
 
   /** The limit that {@code proposal} (the encrypted mutations) would exceed on this node's state; empty if none. */
   public Optional<Refusal> refusal(int tenant, List<Mutation> mutations, byte[] proposal) {
-    Optional<List<Use>> byCommand = UsePreview.of(log,
+    Optional<List<Use>> byCommand = UsagePreview.of(log,
         ProposalReader.decode(UnsafeByteOperations.unsafeWrap(proposal)).orElseThrow());
     if (byCommand.isEmpty()) {
       return Optional.empty();
@@ -125,14 +125,14 @@ public final class MetadataLimits {
       boolean hasValue = values.secrets() == 0
           ? log.hasValue(tenant, Unsealing.keys(open, tenant).stream(Subject.SECRET, path))
           : values.secrets() > 0;
-      return values.plus(MetadataUse.use(written.getOrDefault(path, before.bytes()), hasValue)).minus(before);
+      return values.plus(MetadataUsage.usage(written.getOrDefault(path, before.bytes()), hasValue)).minus(before);
     });
     return changes;
   }
 
   private static long bytes(Mutation metadata) {
     try {
-      return MetadataUse.bytes(MetadataFields.decode(metadata.content()));
+      return MetadataUsage.bytes(MetadataFields.decode(metadata.content()));
     } catch (UnopenableException e) {
       throw new IllegalArgumentException("the metadata to be written is malformed", e);
     }

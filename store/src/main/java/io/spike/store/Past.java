@@ -71,8 +71,8 @@ public final class Past {
   }
 
   /** Explains why the policies active at that time allowed or denied a request. */
-  public Explanation explain(String caller, String path, Permission wanted) {
-    return policies.explain(caller, path, wanted, sequence);
+  public Explanation explain(String caller, String path, Permission permission) {
+    return policies.explain(caller, path, permission, sequence);
   }
 
   /** The first SPIKE path that began with {@code prefix} and is not before {@code from}. */

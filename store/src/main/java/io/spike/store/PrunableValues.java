@@ -57,10 +57,10 @@ public final class PrunableValues {
   public record Step(long upTo, Map<Integer, List<Mutation>> mutations) {}
 
   /** Identifies a secret. */
-  private record Place(int tenant, Blinded stream) {}
+  private record SecretId(int tenant, Blinded stream) {}
 
   /** A secret's unreadable versions: hidden ones, and dropped ones with the entry that dropped them. */
-  private record Lost(TreeSet<Long> hidden, Map<Long, Long> dropped) {}
+  private record Unreadable(TreeSet<Long> hidden, Map<Long, Long> dropped) {}
 
   /** The newest entry that is at least as old as the history period, in log time; 0 if none. */
   public long end(LogState view) {
@@ -71,53 +71,53 @@ public final class PrunableValues {
    * Scans the entries after {@code from}, up to {@code end} at most.
    *
    * @param end the result of {@link #end}, greater than {@code from}
-   * @param most maximum number of entries to scan
+   * @param maxEntries maximum number of entries to scan
    * @throws SealedException while the store is sealed
    */
-  public Step step(long from, long end, int most) {
+  public Step step(long from, long end, int maxEntries) {
     Unsealed open = unsealed.get();
-    Map<Place, Lost> found = new LinkedHashMap<>();
-    long upTo = Math.min(end, from + most);
+    Map<SecretId, Unreadable> found = new LinkedHashMap<>();
+    long upTo = Math.min(end, from + maxEntries);
     for (long sequence = from + 1; sequence <= upTo; sequence++) {
       add(log.requireEntry(sequence), found);
     }
-    long over = log.requireEntry(end).header().logTime();
+    long cutoff = log.requireEntry(end).header().logTime();
     Map<Integer, List<Mutation>> mutations = new TreeMap<>();
     // A tenant that is not serving accepts no writes; a later leader scans from the start again.
-    found.keySet().removeIf(place -> Optional.ofNullable(log.state().tenants().get(place.tenant))
+    found.keySet().removeIf(secret -> Optional.ofNullable(log.state().tenants().get(secret.tenant))
         .filter(tenant -> tenant.state() == Tenant.State.ACTIVE).isEmpty());
-    found.forEach((place, lost) -> mutation(open, place, lost, over)
-        .ifPresent(mutation -> mutations.computeIfAbsent(place.tenant, _ -> new ArrayList<>()).add(mutation)));
+    found.forEach((secret, unreadable) -> mutation(open, secret, unreadable, cutoff)
+        .ifPresent(mutation -> mutations.computeIfAbsent(secret.tenant, _ -> new ArrayList<>()).add(mutation)));
     return new Step(upTo, mutations);
   }
 
-  private static void add(Entry entry, Map<Place, Lost> found) {
+  private static void add(Entry entry, Map<SecretId, Unreadable> found) {
     List<Long> numbers = switch (entry.event()) {
       case SecretEvent.SecretDeleted e -> e.versions();
       case SecretEvent.VersionArrived e -> e.dropped();
       default -> List.of();
     };
     if (!numbers.isEmpty()) {
-      Lost lost = found.computeIfAbsent(new Place(entry.header().tenant(), entry.header().stream()),
-          _ -> new Lost(new TreeSet<>(), new HashMap<>()));
+      Unreadable unreadable = found.computeIfAbsent(new SecretId(entry.header().tenant(), entry.header().stream()),
+          _ -> new Unreadable(new TreeSet<>(), new HashMap<>()));
       if (entry.event() instanceof SecretEvent.SecretDeleted) {
-        lost.hidden.addAll(numbers);
+        unreadable.hidden.addAll(numbers);
       } else {
-        numbers.forEach(number -> lost.dropped.put(number, entry.header().sequence()));
+        numbers.forEach(number -> unreadable.dropped.put(number, entry.header().sequence()));
       }
     }
   }
 
-  /** Prunes the remaining values. A version that was restored, or hidden again after {@code over}, is not due. */
-  private Optional<Mutation> mutation(Unsealed open, Place place, Lost lost, long over) {
-    Secret head = log.secret(place.tenant, place.stream).orElseThrow();
+  /** Prunes the remaining values. A version that was restored, or hidden again after {@code cutoff}, is not due. */
+  private Optional<Mutation> mutation(Unsealed open, SecretId secret, Unreadable unreadable, long cutoff) {
+    Secret head = log.secret(secret.tenant, secret.stream).orElseThrow();
     TreeSet<Long> entries = new TreeSet<>();
     TreeSet<Long> drops = new TreeSet<>();
-    head.versions(lost.hidden).stream().filter(version -> version.hidden() && version.deleted() <= over)
+    head.versions(unreadable.hidden).stream().filter(version -> version.hidden() && version.deleted() <= cutoff)
         .map(Version::sequence).forEach(entries::add);
-    long newestDrop = lost.dropped.values().stream().mapToLong(Long::longValue).max().orElse(0);
-    Map<Long, Long> written = VersionEntries.before(newestDrop, lost.dropped.keySet(), log::requireEntry);
-    lost.dropped.forEach((number, drop) -> {
+    long newestDrop = unreadable.dropped.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    Map<Long, Long> written = VersionEntries.before(newestDrop, unreadable.dropped.keySet(), log::requireEntry);
+    unreadable.dropped.forEach((number, drop) -> {
       Long entry = written.get(number);
       if (entry != null && log.holds(entry, Part.VALUE)) {
         entries.add(entry);
@@ -126,16 +126,16 @@ public final class PrunableValues {
     });
     return entries.isEmpty()
         ? Optional.empty()
-        : path(open, place, head)
+        : path(open, secret, head)
             .map(path -> Mutation.of(path, new SecretCommand.PruneVersions(List.copyOf(entries), List.copyOf(drops))));
   }
 
   /** Empty if the path cannot be determined: one faulty proposer must not block the pruning of all other values. */
-  private Optional<String> path(Unsealed open, Place place, Secret head) {
+  private Optional<String> path(Unsealed open, SecretId secret, Secret head) {
     Header named = log.requireEntry(head.named()).header();
     try {
       String path = open.opener().descriptor(named, log.payload(head.named(), Part.DESCRIPTOR).orElseThrow()).getPath();
-      if (open.keys().of(place.tenant).filter(keys -> keys.stream(Subject.SECRET, path).equals(place.stream))
+      if (open.keys().of(secret.tenant).filter(keys -> keys.stream(Subject.SECRET, path).equals(secret.stream))
           .isPresent()) {
         return Optional.of(path);
       }

@@ -103,14 +103,14 @@ public final class RootRotation {
             new ClusterEvent.KeysRewrapped(open.keys().root().epoch(), entries)).keys(wrapped).encrypt());
   }
 
-  private static WrappedKey rewrapped(Unsealed open, Event broughtBy, WrappedKey key) {
+  private static WrappedKey rewrapped(Unsealed open, Event source, WrappedKey key) {
     RootKey wrapping;
     try {
       wrapping = open.keys().roots().of(key.rootEpoch());
     } catch (UnopenableException e) {
       throw new IllegalStateException("cannot unwrap a key of tenant " + key.tenant() + ": " + e.getMessage(), e);
     }
-    if (KeyRing.mayBring(broughtBy, key)) {
+    if (KeyRing.mayIntroduce(source, key)) {
       try (SecretBytes opened = wrapping.unwrap(key)) {
         return open.keys().root().wrap(key.type(), key.tenant(), key.keyEpoch(), opened);
       } catch (UnopenableException _) {

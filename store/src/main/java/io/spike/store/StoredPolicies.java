@@ -52,12 +52,12 @@ public final class StoredPolicies {
    * @param caller SPIFFE ID
    * @param path SPIKE path as the caller sent it, valid or not
    */
-  public Optional<ActivePolicy> allowing(String caller, String path, Permission wanted) {
+  public Optional<ActivePolicy> allowing(String caller, String path, Permission permission) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
     return open.ofTenant(tenant, () -> isClosed(tenant)
-        ? open.policies().of(tenant).allowing(caller, path, wanted)
-        : open.policies().allowing(caller, path, tenant, wanted));
+        ? open.policies().of(tenant).allowing(caller, path, permission)
+        : open.policies().allowing(caller, path, tenant, permission));
   }
 
   /** A tenant that is closed to operators is also closed to their policies: only its own apply. */
@@ -88,7 +88,7 @@ public final class StoredPolicies {
    * none are added.
    */
   static int tenantOf(Unsealed open, String path) {
-    return TenantPath.find(path).flatMap(place -> open.tenants().number(place.tenant())).orElse(SYSTEM);
+    return TenantPath.find(path).flatMap(parsed -> open.tenants().number(parsed.tenant())).orElse(SYSTEM);
   }
 
   /** A tenant's active policies. */
@@ -98,17 +98,17 @@ public final class StoredPolicies {
   }
 
   /** Explains why the active policies allow or deny a request, with the decision that {@link #allowing} makes. */
-  public Explanation explain(String caller, String path, Permission wanted) {
+  public Explanation explain(String caller, String path, Permission permission) {
     int tenant = tenantOf(unsealing.open(), path);
-    return Explanation.of(deciding(tenant, isClosed(tenant), this::of), caller, path, wanted);
+    return Explanation.of(deciding(tenant, isClosed(tenant), this::of), caller, path, permission);
   }
 
   /** Explains a request using the policies that were active at {@code sequence}. */
-  Explanation explain(String caller, String path, Permission wanted, long sequence) {
+  Explanation explain(String caller, String path, Permission permission, long sequence) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
     return Explanation.of(deciding(tenant, closing(tenant, sequence) != 0,
-        each -> PolicySet.of(open.tenants().name(each).orElseThrow(), at(each, sequence))), caller, path, wanted);
+        each -> PolicySet.of(open.tenants().name(each).orElseThrow(), at(each, sequence))), caller, path, permission);
   }
 
   private static List<PolicySet> deciding(int tenant, boolean closed, IntFunction<PolicySet> sets) {
@@ -125,21 +125,21 @@ public final class StoredPolicies {
   }
 
   /**
-   * Whether any active policy grants the permission at or below {@code place}, a secret or folder path. Also true if
+   * Whether any active policy grants the permission at or below {@code location}, a secret or folder path. Also true if
    * that cannot be determined.
    *
-   * @param place as sent, valid or not; empty for everywhere
+   * @param location as sent, valid or not; empty for everywhere
    */
-  public boolean allowsWithin(String caller, String place, Permission wanted) {
+  public boolean allowsWithin(String caller, String location, Permission permission) {
     Unsealed open = unsealing.open();
     // The location may be a whole tenant, which is not a valid secret path.
-    String inner = place + "/any";
+    String inner = location + "/any";
     int tenant = tenantOf(open, inner);
-    boolean holdsTenants = place.isEmpty() || TenantPath.find(inner).isEmpty();
+    boolean holdsTenants = location.isEmpty() || TenantPath.find(inner).isEmpty();
     SealedException unknown = null;
     for (int each : holdsTenants ? log.state().tenants().keySet() : new TreeSet<>(List.of(SYSTEM, tenant))) {
       try {
-        if ((each != SYSTEM || !isClosed(tenant)) && of(each).allowsWithin(caller, place, wanted)) {
+        if ((each != SYSTEM || !isClosed(tenant)) && of(each).allowsWithin(caller, location, permission)) {
           return true;
         }
       } catch (SealedException e) {
@@ -184,7 +184,7 @@ public final class StoredPolicies {
    * The latest change up to {@code sequence} that revoked a policy's grant of this permission; empty if no policy ever
    * granted it. Another policy may still grant it.
    */
-  public Optional<RevokedPermission> lastRevocation(String caller, String path, Permission wanted, long sequence) {
+  public Optional<RevokedPermission> lastRevocation(String caller, String path, Permission permission, long sequence) {
     Unsealed open = unsealing.open();
     int tenant = tenantOf(open, path);
     return open.ofTenant(tenant, () -> {
@@ -193,7 +193,7 @@ public final class StoredPolicies {
       for (int each : tenant == SYSTEM ? List.of(SYSTEM) : List.of(SYSTEM, tenant)) {
         String name = open.tenants().name(each).orElseThrow();
         log.policies(each, head -> lastAllowing(open, head, sequence, each == SYSTEM ? closing : 0,
-            policy -> PolicySet.of(name, List.of(policy)).allowing(caller, path, wanted).isPresent())
+            policy -> PolicySet.of(name, List.of(policy)).allowing(caller, path, permission).isPresent())
             .ifPresent(found::add));
       }
       return found.stream().max(Comparator.comparingLong(RevokedPermission::ended));

@@ -45,7 +45,7 @@ public final class StoredScopes {
 
   /** The scope at a tenant's folder; empty if there is none. */
   public Optional<Scope> find(int tenant, String folder) {
-    return place(tenant, folder).map(place -> scope(folder, place));
+    return place(tenant, folder).map(id -> scope(folder, id));
   }
 
   /** Identifies the usage counters of the scope at a tenant's folder; empty if there is none. */
@@ -54,9 +54,9 @@ public final class StoredScopes {
         .map(scope -> new TenantScopes.Place(tenant, scope));
   }
 
-  private Scope scope(String folder, TenantScopes.Place place) {
-    return new Scope(folder, log.scope(place.tenant(), place.scope()).orElseThrow().limits(),
-        log.use(place.tenant(), place.scope()).plus(unsealed.get().metadata().below(place.tenant(), folder + "/")));
+  private Scope scope(String folder, TenantScopes.Place id) {
+    return new Scope(folder, log.scope(id.tenant(), id.scope()).orElseThrow().limits(),
+        log.use(id.tenant(), id.scope()).plus(unsealed.get().metadata().below(id.tenant(), folder + "/")));
   }
 
   /** The folder of a scope by its number; empty for one that is not known. */
@@ -75,25 +75,25 @@ public final class StoredScopes {
    *
    * @return the mutation that records the count; empty if the scope is no longer known
    */
-  public Optional<Mutation> count(TenantScopes.Place place) {
+  public Optional<Mutation> count(TenantScopes.Place id) {
     Unsealed open = unsealed.get();
     // Scopes are updated before names, so do not read between the two.
-    Optional<Before> before = log.standingStill(() -> before(open, place));
+    Optional<Before> before = log.standingStill(() -> before(open, id));
     if (unsealed.get() != open) {
       throw new SealedException("the store was sealed during the request");
     }
     if (before.isEmpty()) {
       return Optional.empty();
     }
-    TenantKeys keys = Unsealing.keys(open, place.tenant());
+    TenantKeys keys = Unsealing.keys(open, id.tenant());
     Use use = Use.NONE;
     for (String path : before.get().paths) {
       // The name in an entry may resolve to nothing if its proposer was faulty.
-      Optional<Secret> then = log.secret(place.tenant(), keys.stream(Subject.SECRET, TenantPath.parse(path).path()))
+      Optional<Secret> then = log.secret(id.tenant(), keys.stream(Subject.SECRET, TenantPath.parse(path).path()))
           .flatMap(now -> SecretPast.of(now, before.get().end, log::requireEntry)).map(SecretPast::state);
       use = use.plus(then.map(this::use).orElse(Use.NONE));
     }
-    return Optional.of(Mutation.of(before.get().folder, new ScopeEvent.ScopeCounted(place.scope(), use)));
+    return Optional.of(Mutation.of(before.get().folder, new ScopeEvent.ScopeCounted(id.scope(), use)));
   }
 
   /**
@@ -104,10 +104,10 @@ public final class StoredScopes {
    */
   private record Before(String folder, long end, List<String> paths) {}
 
-  private Optional<Before> before(Unsealed open, TenantScopes.Place place) {
-    return open.scopes().folder(place).map(folder -> {
-      String tenant = open.tenants().name(place.tenant()).orElseThrow();
-      long end = log.scope(place.tenant(), place.scope()).orElseThrow().named();
+  private Optional<Before> before(Unsealed open, TenantScopes.Place id) {
+    return open.scopes().folder(id).map(folder -> {
+      String tenant = open.tenants().name(id.tenant()).orElseThrow();
+      long end = log.scope(id.tenant(), id.scope()).orElseThrow().named();
       return new Before(folder, end, open.secrets().find(new TenantPath(tenant, folder + "/").full(), end));
     });
   }

@@ -72,8 +72,8 @@ public final class TenantErasure {
    */
   public Optional<byte[]> certificate(Tenant tenant, Caller caller, Collection<String> nodes) {
     var erasures = log.erasures();
-    boolean isRid = nodes.stream().allMatch(node -> erasures.getOrDefault(node, 0L) >= tenant.last());
-    return isRid
+    boolean purged = nodes.stream().allMatch(node -> erasures.getOrDefault(node, 0L) >= tenant.last());
+    return purged
         ? Optional.of(encrypter(tenant, caller, new TenantEvent.TenantErasureCertified(tenant.number(), tenant.last()))
             .reason("its keys and values are in no file of " + String.join(", ", nodes)).encrypt())
         : Optional.empty();

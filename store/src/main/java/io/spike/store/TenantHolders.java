@@ -114,12 +114,12 @@ public final class TenantHolders {
       Tenant tenant = tenant(number);
       byte[] clusterId = cluster().clusterId();
       Unsealed open = unsealing.open();
-      boolean right = moved(tenant).filter(moved -> HoldersKey.matches(key, clusterId, moved.keyCheck())).isPresent();
-      if (right) {
+      boolean matches = moved(tenant).filter(moved -> HoldersKey.matches(key, clusterId, moved.keyCheck())).isPresent();
+      if (matches) {
         unsealing.holders().put(number, tenant.life().holders().since(), new HoldersKey(key.duplicate(), clusterId));
         openUnlessSealed(open, tenant);
       }
-      return right;
+      return matches;
     });
   }
 
@@ -136,12 +136,12 @@ public final class TenantHolders {
    * @param key the caller keeps ownership
    */
   public void expect(int number, SecretBytes key) {
-    unsealing.holders().expect(number, new HoldersKey(key.duplicate(), cluster().clusterId()));
+    unsealing.holders().stage(number, new HoldersKey(key.duplicate(), cluster().clusterId()));
   }
 
   /** Wipes the key staged by {@link #expect}; a key that the log already uses is kept. */
   public void expectNoMore(int number) {
-    unsealing.holders().expectNoMore(number);
+    unsealing.holders().unstage(number);
   }
 
   /** Wipes the tenant-held key of a tenant that the log has sealed. */
@@ -160,7 +160,7 @@ public final class TenantHolders {
     // The requesting node may have applied an entry that this node has not.
     return open == null
         ? Optional.empty()
-        : unsealing.holders().expected(number)
+        : unsealing.holders().staged(number)
             .or(() -> open.keys().holdersKey(number).map(held -> held.key().duplicate()));
   }
 

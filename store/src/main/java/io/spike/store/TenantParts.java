@@ -73,13 +73,13 @@ public final class TenantParts {
   }
 
   /** Signs and encrypts a chunk; the caller keeps ownership of it. */
-  public byte[] encrypt(TenantPart part, ImportKey taker) {
-    byte[] content = part.encode();
+  public byte[] encrypt(TenantPart chunk, ImportKey recipient) {
+    byte[] content = chunk.encode();
     byte[] signed = {};
     try (SecretBytes key = unsealed.get().keys().logKey()) {
       signed = SignedTenantPart.newBuilder().setPart(UnsafeByteOperations.unsafeWrap(content))
-          .setSignature(ByteString.copyFrom(Ed25519.sign(key, text(taker, content)))).build().toByteArray();
-      return Hpke.encrypt(taker.publicKey(), Labels.TENANT_PART.bytes(), signed);
+          .setSignature(ByteString.copyFrom(Ed25519.sign(key, text(recipient, content)))).build().toByteArray();
+      return Hpke.encrypt(recipient.publicKey(), Labels.TENANT_PART.bytes(), signed);
     } catch (UnopenableException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     } finally {
@@ -109,11 +109,11 @@ public final class TenantParts {
   }
 
   /** The signed text. Its prefix differs from everything else that the log key signs. */
-  private static byte[] text(ImportKey taker, byte[] content) {
+  private static byte[] text(ImportKey recipient, byte[] content) {
     byte[] label = Labels.TENANT_PART.bytes();
     byte[] hash = Crypto.sha256(content);
-    return ByteBuffer.allocate(label.length + taker.publicKey().length + hash.length).put(label)
-        .put(taker.publicKey()).put(hash).array();
+    return ByteBuffer.allocate(label.length + recipient.publicKey().length + hash.length).put(label)
+        .put(recipient.publicKey()).put(hash).array();
   }
 
   /**
@@ -133,12 +133,12 @@ public final class TenantParts {
       stream.enableAliasing(true);
       SignedTenantPart in = SignedTenantPart.parseFrom(stream);
       content = in.getPart().toByteArray();
-      TenantPart part = TenantPart.decode(content);
-      if (!isSigned(part.origin(), text(importKey(), content), in.getSignature().toByteArray())) {
-        part.close();
+      TenantPart chunk = TenantPart.decode(content);
+      if (!isSigned(chunk.origin(), text(importKey(), content), in.getSignature().toByteArray())) {
+        chunk.close();
         throw new UnopenableException("the signature does not match the source cluster's log key");
       }
-      return part;
+      return chunk;
     } catch (IOException _) {
       throw new UnopenableException("not a tenant export chunk");
     } finally {

@@ -57,7 +57,7 @@ public final class TenantRotation {
     if (tenant == null || !tenant.isReencrypting()) {
       return Optional.empty();
     }
-    List<TenantCommand.EncryptAnew.Renewed> renewed = new ArrayList<>();
+    List<TenantCommand.EncryptAnew.Renewed> reencrypted = new ArrayList<>();
     long last = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
     long upTo = tenant.reencrypted();
     for (int size = 0; upTo < last && size < bytes;) {
@@ -65,14 +65,14 @@ public final class TenantRotation {
       Header header = header(upTo);
       if (header.tenant() == number) {
         for (PartInfo info : header.parts()) {
-          Optional<TenantCommand.EncryptAnew.Renewed> next = renewed(open, tenant, header, info);
-          next.ifPresent(renewed::add);
+          Optional<TenantCommand.EncryptAnew.Renewed> next = reencrypted(open, tenant, header, info);
+          next.ifPresent(reencrypted::add);
           size += next.map(one -> one.stored().length).orElse(0);
         }
       }
     }
     return Optional.of(new ControlEncrypter(open.keys().root(), system(open), caller,
-        new TenantCommand.EncryptAnew(number, tenant.keyEpoch(), upTo, renewed))
+        new TenantCommand.EncryptAnew(number, tenant.keyEpoch(), upTo, reencrypted))
         .about(open.tenants().name(number).orElseThrow()).encrypt());
   }
 
@@ -140,7 +140,7 @@ public final class TenantRotation {
     return Unsealing.keys(open, 0);
   }
 
-  private Optional<TenantCommand.EncryptAnew.Renewed> renewed(Unsealed open, Tenant tenant, Header header,
+  private Optional<TenantCommand.EncryptAnew.Renewed> reencrypted(Unsealed open, Tenant tenant, Header header,
       PartInfo info) {
     if (!TenantKeyDecider.isEncrypted(info.part())) {
       return Optional.empty();

@@ -32,13 +32,13 @@ public final class Unsealing implements LogStore.Follower {
   private static final Logger LOG = LoggerFactory.getLogger(Unsealing.class);
   private static final int SYSTEM = 0;
   /** Apply is paused for the final catch-up only once the lag is within this many entries. */
-  private static final int NEAR = 1000;
+  private static final int MAX_FINAL_LAG = 1000;
 
   private final LogStore log;
   private final HoldersKeys holders = new HoldersKeys();
   private volatile @Nullable Unsealed unsealed;
   /** Holds the root key while an unsealed store's whole state is replaced. Apply thread only. */
-  private @Nullable SecretBytes aside;
+  private @Nullable SecretBytes savedRootKey;
 
   Unsealing(LogStore log) {
     this.log = log;
@@ -108,7 +108,7 @@ public final class Unsealing implements LogStore.Follower {
       if (building.keys().of(SYSTEM).isEmpty()) {
         throw new IllegalStateException("cannot unwrap the keys of the system tenant");
       }
-      while (log.state().sequence() - building.position() > NEAR) {
+      while (log.state().sequence() - building.position() > MAX_FINAL_LAG) {
         catchUp(building);
       }
       // The log may have been sealed meanwhile; its latest state wins.
@@ -139,7 +139,7 @@ public final class Unsealing implements LogStore.Follower {
     long end = log.state().sequence();
     while (building.position() < end) {
       long first = building.position() + 1;
-      building.take(log.withParts(first, Math.min(end, first + NEAR - 1)));
+      building.apply(log.withParts(first, Math.min(end, first + MAX_FINAL_LAG - 1)));
     }
   }
 
@@ -186,7 +186,7 @@ public final class Unsealing implements LogStore.Follower {
       return;
     }
     try {
-      open.take(entries);
+      open.apply(entries);
     } catch (RuntimeException e) {
       LOG.error("cannot update this node's in-memory projections from the log; rebuilding them", e);
       replacing();
@@ -200,15 +200,15 @@ public final class Unsealing implements LogStore.Follower {
     Unsealed old = unsealed;
     unsealed = null;
     if (old != null) {
-      aside = old.keys().root().key().duplicate();
+      savedRootKey = old.keys().root().key().duplicate();
       old.close();
     }
   }
 
   @Override
   public void replaced() {
-    SecretBytes root = aside;
-    aside = null;
+    SecretBytes root = savedRootKey;
+    savedRootKey = null;
     if (root != null) {
       Thread.ofPlatform().name("store-rebuild").start(() -> unseal(root));
     }

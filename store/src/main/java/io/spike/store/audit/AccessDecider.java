@@ -29,14 +29,14 @@ final class AccessDecider {
       case AuditEvent.AccessRecorded e -> log.stream().equals(NodeErasure.stream(e.node()))
           ? decide(head, e)
           : Decision.refuse(new Refusal.Malformed());
-      case AuditEvent.RetentionChanged e -> isTerm(e.answers()) && isTerm(e.denials())
+      case AuditEvent.RetentionChanged e -> isValidRetention(e.answers()) && isValidRetention(e.denials())
           ? Decision.accept(e)
           : Decision.refuse(new Refusal.Malformed());
       case AuditEvent.RecordsRemoved e -> remove(RetentionHead.find(log.head()), e, log);
     };
   }
 
-  private static boolean isTerm(int days) {
+  private static boolean isValidRetention(int days) {
     return days >= 0 && days <= AuditEvent.RetentionChanged.MAX_DAYS;
   }
 

@@ -42,8 +42,8 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
   }
 
   /** Whether the record at this 0-based index is empty because an equivalent earlier record in this entry counts it. */
-  public boolean isFolded(int place) {
-    return records.get(place).length == 0;
+  public boolean isFolded(int index) {
+    return records.get(index).length == 0;
   }
 
   /** The 32-byte salt of this record; reveals nothing about the other salts. */
@@ -60,15 +60,15 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
   /** The tree over the commitments, for its root and for proofs. */
   public MerkleTree tree() {
     Map<Long, byte[]> nodes = new HashMap<>();
-    MerkleTree tree = new MerkleTree((level, index) -> nodes.get(place(level, index)));
+    MerkleTree tree = new MerkleTree((level, index) -> nodes.get(nodeKey(level, index)));
     for (int i = 0; i < records.size(); i++) {
       tree.append(i, TreeHash.leaf(commitment(first + i)))
-          .forEach(node -> nodes.put(place(node.level(), node.index()), node.hash()));
+          .forEach(node -> nodes.put(nodeKey(node.level(), node.index()), node.hash()));
     }
     return tree;
   }
 
-  private static long place(int level, long index) {
+  private static long nodeKey(int level, long index) {
     return (long) level << 32 | index;
   }
 

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param last sequence of the stream's newest entry, 0 for none
  * @param answers days that access records are kept, 0 for unlimited
  * @param denials days that denials are kept, 0 for unlimited
- * @param answersRemoved sequence of the newest entry whose access records were removed, 0 for none
+ * @param accessRemoved sequence of the newest entry whose access records were removed, 0 for none
  * @param denialsRemoved the same for denials
  */
-public record RetentionHead(long last, int answers, int denials, long answersRemoved, long denialsRemoved) {
+public record RetentionHead(long last, int answers, int denials, long accessRemoved, long denialsRemoved) {
 
   /** The kinds of record that can expire. */
   public enum Records {
@@ -66,30 +66,30 @@ public record RetentionHead(long last, int answers, int denials, long answersRem
       Arrays.copyOf(Crypto.sha256("spike/v1/retention".getBytes(StandardCharsets.US_ASCII)), Blinded.BYTES));
 
   /** Retention of such records in days, 0 for unlimited. */
-  public int days(Records which) {
-    return which == Records.ANSWERS ? answers : denials;
+  public int days(Records records) {
+    return records == Records.ANSWERS ? answers : denials;
   }
 
   /** Sequence of the newest entry from which such records were removed, 0 for none. */
-  public long removed(Records which) {
-    return which == Records.ANSWERS ? answersRemoved : denialsRemoved;
+  public long removed(Records records) {
+    return records == Records.ANSWERS ? accessRemoved : denialsRemoved;
   }
 
   RetentionHead after(long sequence, AuditEvent.RetentionChanged event) {
-    return new RetentionHead(sequence, event.answers(), event.denials(), answersRemoved, denialsRemoved);
+    return new RetentionHead(sequence, event.answers(), event.denials(), accessRemoved, denialsRemoved);
   }
 
   RetentionHead after(long sequence, AuditEvent.RecordsRemoved event) {
     long newest = event.entries().getLast();
     return event.which() == Records.ANSWERS
         ? new RetentionHead(sequence, answers, denials, newest, denialsRemoved)
-        : new RetentionHead(sequence, answers, denials, answersRemoved, newest);
+        : new RetentionHead(sequence, answers, denials, accessRemoved, newest);
   }
 
   /** The stored head, as docs/verify.md lays it out. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 + 4 + 4 + 8 + 8).putShort((short) FORMAT).putLong(last).putInt(answers)
-        .putInt(denials).putLong(answersRemoved).putLong(denialsRemoved).array();
+        .putInt(denials).putLong(accessRemoved).putLong(denialsRemoved).array();
   }
 
   /** Whether a stored head of the audit subject is a retention head. */

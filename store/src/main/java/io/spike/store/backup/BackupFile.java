@@ -10,7 +10,7 @@ import io.spike.store.files.DamagedException;
 import io.spike.store.log.LogCopy;
 import io.spike.store.log.LogPart;
 import io.spike.store.log.LogState;
-import io.spike.store.log.PartsCheck;
+import io.spike.store.log.ChunkVerifier;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -34,8 +34,8 @@ public final class BackupFile {
 
   private static final byte[] MAGIC = "spike backup 1\n".getBytes(UTF_8);
   /** Maximum chunk size: a row holds a value of at most 1 MiB plus overhead. */
-  private static final int LARGEST_PART = 4 << 20;
-  private static final int LONGEST_HEAD = 4096;
+  private static final int MAX_CHUNK_BYTES = 4 << 20;
+  private static final int MAX_HEAD_BYTES = 4096;
   private static final int HASH = 32;
 
   /** Signs with the log key. */
@@ -51,7 +51,7 @@ public final class BackupFile {
   @FunctionalInterface
   public interface Reader {
     /** Receives the next chunk and the proposal that restores it into an empty log. */
-    void take(LogPart part, byte[] proposal) throws IOException;
+    void accept(LogPart chunk, byte[] proposal) throws IOException;
   }
 
   private BackupFile() {}
@@ -64,11 +64,11 @@ public final class BackupFile {
   public static Backup write(LogCopy log, Optional<Signer> signer, OutputStream file) throws IOException {
     MessageDigest digest = Crypto.sha256();
     DataOutputStream out = new DataOutputStream(new DigestOutputStream(file, digest));
-    PartsCheck check = new PartsCheck();
+    ChunkVerifier check = new ChunkVerifier();
     out.write(MAGIC);
-    log.parts(Crypto.random(LogPart.ID), part -> {
-      check.take(part);
-      byte[] bytes = part.encode();
+    log.writeChunks(Crypto.random(LogPart.ID), chunk -> {
+      check.accept(chunk);
+      byte[] bytes = chunk.encode();
       out.writeInt(bytes.length);
       out.write(bytes);
     });
@@ -84,7 +84,7 @@ public final class BackupFile {
     return backup(check, signer.isPresent(), hash);
   }
 
-  private static String sign(Signer key, PartsCheck check) {
+  private static String sign(Signer key, ChunkVerifier check) {
     try {
       return key.sign(check.checkpoint()).note();
     } catch (DamagedException e) {
@@ -103,20 +103,20 @@ public final class BackupFile {
   public static Backup read(InputStream file, Reader reader) throws IOException {
     MessageDigest digest = Crypto.sha256();
     DataInputStream in = new DataInputStream(new DigestInputStream(file, digest));
-    PartsCheck check = new PartsCheck();
+    ChunkVerifier check = new ChunkVerifier();
     try {
       if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
         throw new DamagedException("the file is not a backup", null);
       }
-      for (int length = length(in, LARGEST_PART); length > 0; length = length(in, LARGEST_PART)) {
+      for (int length = length(in, MAX_CHUNK_BYTES); length > 0; length = length(in, MAX_CHUNK_BYTES)) {
         byte[] bytes = new byte[length];
         in.readFully(bytes);
-        LogPart part = LogPart.decode(bytes)
+        LogPart chunk = LogPart.decode(bytes)
             .orElseThrow(() -> new DamagedException("the backup contains a malformed chunk", null));
-        check.take(part);
-        reader.take(part, bytes);
+        check.accept(chunk);
+        reader.accept(chunk, bytes);
       }
-      byte[] head = new byte[length(in, LONGEST_HEAD)];
+      byte[] head = new byte[length(in, MAX_HEAD_BYTES)];
       in.readFully(head);
       byte[] text = signedText(digest);
       byte[] signature = new byte[Ed25519.SIGNATURE];
@@ -147,7 +147,7 @@ public final class BackupFile {
     return length;
   }
 
-  private static void requireSigned(PartsCheck check, String head, byte[] text, byte[] signature)
+  private static void requireSigned(ChunkVerifier check, String head, byte[] text, byte[] signature)
       throws DamagedException {
     byte[] key = check.state().initialized().logPublicKey();
     boolean good = SignedCheckpoint.parse(head)
@@ -174,7 +174,7 @@ public final class BackupFile {
     }
   }
 
-  private static Backup backup(PartsCheck check, boolean signed, byte[] hash) throws DamagedException {
+  private static Backup backup(ChunkVerifier check, boolean signed, byte[] hash) throws DamagedException {
     LogState state = check.state();
     Cluster cluster = state.initialized();
     return new Backup(cluster, state.position(), state.logTime(), signed, check.signedUpTo(), hash);

@@ -246,7 +246,7 @@ public sealed interface ClusterEvent extends Event, Command {
    */
   record MemberChanged(boolean joins, String node) implements ClusterEvent {
 
-    static final int LONGEST = 63;
+    static final int MAX_NAME_LENGTH = 63;
 
     @Override
     public EntryKind kind() {
@@ -396,7 +396,7 @@ public sealed interface ClusterEvent extends Event, Command {
           in.getCloseRootRotation().getDropsOldRecovery());
       case CHANGE_MEMBER -> {
         String node = in.getChangeMember().getNode();
-        require(!node.isEmpty() && node.length() <= MemberChanged.LONGEST
+        require(!node.isEmpty() && node.length() <= MemberChanged.MAX_NAME_LENGTH
             && node.chars().allMatch(c -> c > ' ' && c < 0x7f));
         yield new MemberChanged(in.getChangeMember().getJoins(), node);
       }

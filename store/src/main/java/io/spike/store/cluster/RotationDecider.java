@@ -52,9 +52,9 @@ final class RotationDecider {
    */
   static Decision rewrap(Cluster cluster, ClusterEvent.KeysRewrapped event, List<WrappedKey> keys,
       LongFunction<Optional<List<WrappedKey>>> rows) {
-    Refusal notNow = notNow(cluster, event.rootEpoch());
-    if (notNow != null) {
-      return Decision.refuse(notNow);
+    Refusal notReady = notReady(cluster, event.rootEpoch());
+    if (notReady != null) {
+      return Decision.refuse(notReady);
     }
     List<Identity> expected = new ArrayList<>();
     long last = 0;
@@ -76,9 +76,9 @@ final class RotationDecider {
 
   /** Closes the rotation once every Keeper and every key uses the new root key and its recovery shards were issued. */
   static Decision close(Cluster cluster, ClusterEvent.RootRotationClosed event, List<WrappedKey> keys) {
-    Refusal notNow = notNow(cluster, event.rootEpoch());
-    if (notNow != null) {
-      return Decision.refuse(notNow);
+    Refusal notReady = notReady(cluster, event.rootEpoch());
+    if (notReady != null) {
+      return Decision.refuse(notReady);
     }
     Rotation rotation = cluster.rotation();
     boolean recoverable = cluster.recoverable() == cluster.rootEpoch() || event.dropsOldRecovery()
@@ -91,7 +91,7 @@ final class RotationDecider {
         : Decision.refuse(new Refusal.Malformed());
   }
 
-  private static @Nullable Refusal notNow(Cluster cluster, int rootEpoch) {
+  private static @Nullable Refusal notReady(Cluster cluster, int rootEpoch) {
     Rotation rotation = cluster.rotation();
     if (rotation == null) {
       return new Refusal.NothingNew();

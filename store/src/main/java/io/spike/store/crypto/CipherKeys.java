@@ -83,11 +83,11 @@ public final class CipherKeys implements AutoCloseable {
    */
   public Optional<InputStream> decrypt(Encrypted encrypted, long length) throws IOException {
     for (SecretBytes key : Stream.concat(own.values().stream(), imported.stream()).toList()) {
-      boolean opens;
+      boolean authentic;
       try (InputStream first = encrypted.open()) {
-        opens = GcmStream.opens(key, first, length);
+        authentic = GcmStream.opens(key, first, length);
       }
-      if (opens) {
+      if (authentic) {
         return Optional.of(GcmStream.decrypt(key, encrypted.open(), length));
       }
     }

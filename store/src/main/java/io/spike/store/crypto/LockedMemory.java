@@ -38,20 +38,20 @@ final class LockedMemory {
     int blocks = Math.max(1, Math.ceilDiv(bytes, LockedRegion.BLOCK_BYTES));
     if (blocks * (long) LockedRegion.BLOCK_BYTES <= REGION_BYTES) {
       for (var region : regions.reversed()) {
-        int start = region.take(blocks);
+        int start = region.allocate(blocks);
         if (start >= 0) {
           return new Lease(region, start, blocks, bytes);
         }
       }
     }
     var region = grow(Math.max(REGION_BYTES, Math.ceilDiv((long) bytes, PAGE_BYTES) * PAGE_BYTES));
-    return new Lease(region, region.take(blocks), blocks, bytes);
+    return new Lease(region, region.allocate(blocks), blocks, bytes);
   }
 
   /** Zeroes the slice and makes its blocks free; call once per lease. */
   synchronized void release(Lease lease) {
     lease.slice().fill((byte) 0);
-    lease.region.give(lease.start, lease.blocks);
+    lease.region.release(lease.start, lease.blocks);
     if (lease.region.isEmpty() && lease.region.memory().byteSize() > REGION_BYTES) {
       regions.remove(lease.region);
       mappedBytes -= lease.region.memory().byteSize();

@@ -21,17 +21,17 @@ final class LockedRegion {
     this.free = blocks;
   }
 
-  /** Allocates {@code wanted} contiguous blocks and returns the first; -1 if there is no such run. */
-  int take(int wanted) {
-    if (wanted > free) {
+  /** Allocates {@code count} contiguous blocks and returns the first; -1 if there is no such run. */
+  int allocate(int count) {
+    if (count > free) {
       return -1;
     }
     int start = taken.nextClearBit(0);
-    while (start + wanted <= blocks) {
+    while (start + count <= blocks) {
       int next = taken.nextSetBit(start);
-      if (next < 0 || next - start >= wanted) {
-        taken.set(start, start + wanted);
-        free -= wanted;
+      if (next < 0 || next - start >= count) {
+        taken.set(start, start + count);
+        free -= count;
         return start;
       }
       start = taken.nextClearBit(next);
@@ -39,7 +39,7 @@ final class LockedRegion {
     return -1;
   }
 
-  void give(int start, int count) {
+  void release(int start, int count) {
     taken.clear(start, start + count);
     free += count;
   }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 public final class RootKeys implements AutoCloseable {
 
   private final RootKey current;
-  private final @Nullable RootKey ending;
+  private final @Nullable RootKey previous;
 
-  private RootKeys(RootKey current, @Nullable RootKey ending) {
+  private RootKeys(RootKey current, @Nullable RootKey previous) {
     this.current = current;
-    this.ending = ending;
+    this.previous = previous;
   }
 
   /** Takes ownership of the only root key of a cluster with no rotation in progress. */
@@ -59,7 +59,7 @@ public final class RootKeys implements AutoCloseable {
     if (epoch == current.epoch()) {
       return current;
     }
-    RootKey old = ending;
+    RootKey old = previous;
     if (old == null || epoch != old.epoch()) {
       throw new UnopenableException("the root key of epoch " + Integer.toUnsignedString(epoch) + " is not loaded");
     }
@@ -81,7 +81,7 @@ public final class RootKeys implements AutoCloseable {
 
   /** The root keys after the rotation is closed; wipes the previous key. */
   public RootKeys closed() {
-    RootKey old = ending;
+    RootKey old = previous;
     if (old != null) {
       old.close();
     }
@@ -91,7 +91,7 @@ public final class RootKeys implements AutoCloseable {
   @Override
   public void close() {
     current.close();
-    RootKey old = ending;
+    RootKey old = previous;
     if (old != null) {
       old.close();
     }

@@ -14,11 +14,11 @@ public final class RowCipher {
   }
 
   /** Encrypts a row, bound to its key in the index. */
-  public byte[] encrypt(byte[] place, byte[] content) {
-    return cipher.encrypt(place, content);
+  public byte[] encrypt(byte[] rowKey, byte[] content) {
+    return cipher.encrypt(rowKey, content);
   }
 
-  public byte[] decrypt(byte[] place, byte[] encrypted, int offset) throws UnopenableException {
-    return cipher.decrypt(place, encrypted, offset);
+  public byte[] decrypt(byte[] rowKey, byte[] encrypted, int offset) throws UnopenableException {
+    return cipher.decrypt(rowKey, encrypted, offset);
   }
 }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 public final class TenantKeys implements AutoCloseable {
 
-  private static final int WAITING_ID = 16;
+  private static final int PENDING_ID_BYTES = 16;
 
   private final int tenant;
   private final SecretBytes name;
@@ -127,22 +127,22 @@ public final class TenantKeys implements AutoCloseable {
    * Encrypts a record that waits on this node's disk to be logged. Each record gets its own key, so no key is used
    * often. That key is derived from the name key, which never rotates, so the record stays readable across rotations.
    */
-  public byte[] encryptWaiting(byte[] content) {
-    byte[] id = Crypto.random(WAITING_ID);
+  public byte[] encryptPending(byte[] content) {
+    byte[] id = Crypto.random(PENDING_ID_BYTES);
     byte[] key = Crypto.hmac(name, Labels.JOURNAL.bytes(), id);
     try {
       byte[] encrypted = new Crypto.Gcm(key).encrypt(id, content);
-      return ByteBuffer.allocate(WAITING_ID + encrypted.length).put(id).put(encrypted).array();
+      return ByteBuffer.allocate(PENDING_ID_BYTES + encrypted.length).put(id).put(encrypted).array();
     } finally {
       Crypto.wipe(key);
     }
   }
 
-  public byte[] decryptWaiting(byte[] encrypted) throws UnopenableException {
-    byte[] id = Arrays.copyOf(encrypted, WAITING_ID);
+  public byte[] decryptPending(byte[] encrypted) throws UnopenableException {
+    byte[] id = Arrays.copyOf(encrypted, PENDING_ID_BYTES);
     byte[] key = Crypto.hmac(name, Labels.JOURNAL.bytes(), id);
     try {
-      return new Crypto.Gcm(key).decrypt(id, encrypted, WAITING_ID);
+      return new Crypto.Gcm(key).decrypt(id, encrypted, PENDING_ID_BYTES);
     } finally {
       Crypto.wipe(key);
     }

@@ -49,27 +49,27 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
     return new AuditFilter(tenant, "", "", "", "", DONE, "", "", "", since, until, 0, 0);
   }
 
-  boolean holdsEntry(long sequence, int ofTenant) {
+  boolean matchesEntry(long sequence, int ofTenant) {
     return (tenant == null || tenant == ofTenant || ofTenant == SYSTEM) && sequence >= from
         && (to == 0 || sequence <= to);
   }
 
-  boolean holds(Indexed record, TenantNames tenants) {
-    var what = record.what();
-    return isWord(operation, what.operation()) && isOutcome(what.outcome()) && isPolicy(record, tenants)
+  boolean matches(Indexed record, TenantNames tenants) {
+    var access = record.what();
+    return isWord(operation, access.operation()) && isOutcome(access.outcome()) && isPolicy(record, tenants)
         && (tenant == null || tenant == record.tenant() || isTarget(record, tenants))
-        && (actor.isEmpty() || what.isBy(actor)) && (path.isEmpty() || path.equals(what.path()))
-        && what.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
-        && what.last() >= since && (until == 0 || what.last() < until) && (login == null || login.test(what.login()));
+        && (actor.isEmpty() || access.isBy(actor)) && (path.isEmpty() || path.equals(access.path()))
+        && access.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
+        && access.last() >= since && (until == 0 || access.last() < until) && (login == null || login.test(access.login()));
   }
 
   private boolean isTarget(Indexed record, TenantNames tenants) {
     return !record.target().isEmpty() && tenants.number(record.target()).equals(Optional.ofNullable(tenant));
   }
 
-  /** Whether {@code wanted} is empty, or an operation's whole name or its first words. */
-  public static boolean isWord(String wanted, String word) {
-    return wanted.isEmpty() || word.equals(wanted) || word.startsWith(wanted + " ");
+  /** Whether {@code pattern} is empty, or an operation's whole name or its first words. */
+  public static boolean isWord(String pattern, String word) {
+    return pattern.isEmpty() || word.equals(pattern) || word.startsWith(pattern + " ");
   }
 
   private boolean isOutcome(String code) {

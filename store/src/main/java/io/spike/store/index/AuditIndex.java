@@ -46,9 +46,9 @@ public final class AuditIndex implements Projection, AutoCloseable {
   /** Increment when the row format changes; an index of another format is rebuilt. */
   private static final int FORMAT = 6;
   /** Enough entries to write without waiting for more. */
-  private static final int MANY = 500;
+  private static final int BATCH_SIZE = 500;
   /** How long to wait for more entries, in milliseconds. */
-  private static final long GATHERING = 200;
+  private static final long LINGER_MILLIS = 200;
   private static final byte[] POSITION = {'z'};
 
   private final SortedRows rows;
@@ -160,27 +160,27 @@ public final class AuditIndex implements Projection, AutoCloseable {
     for (StoredEntry each : entries) {
       int tenant = each.header().tenant();
       if (missed.first(tenant).isPresent() || keys(open, tenant).isEmpty()) {
-        miss(tenant, each.header().sequence(), batch);
+        skip(tenant, each.header().sequence(), batch);
       } else {
         add(each, records, open, batch);
       }
-      removeWhatIsGone(each, open, names);
+      applyRemovals(each, open, names);
       if (batch.size() > MAX_ROWS) {
         write(batch, each.header());
         batch = new IndexBatch(rows, names, open.tenants());
       }
     }
     write(batch, entries.getLast().header());
-    if (entries.size() < MANY) {
-      gather();
+    if (entries.size() < BATCH_SIZE) {
+      linger();
     }
   }
 
   /** Waits for more entries to accumulate, unless a reader is waiting: batching is much cheaper. */
-  private synchronized void gather() {
+  private synchronized void linger() {
     if (awaited == 0) {
       try {
-        wait(GATHERING);
+        wait(LINGER_MILLIS);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
@@ -188,7 +188,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   }
 
   /** The tenant is sealed or erased. Its later entries are deferred too, so that one catch-up scan finds them all. */
-  private void miss(int tenant, long sequence, IndexBatch batch) {
+  private void skip(int tenant, long sequence, IndexBatch batch) {
     if (missed.first(tenant).isEmpty()) {
       batch.add(missed.missing(tenant, sequence));
     }
@@ -196,46 +196,46 @@ public final class AuditIndex implements Projection, AutoCloseable {
 
   /** Indexes the entries that were skipped while the tenant's keys were unavailable. */
   private void catchUp(int tenant, EntryRecords records, Unsealed open, Names names) {
-    for (long from = missed.first(tenant).orElseThrow(); from <= position; from += MANY) {
+    for (long from = missed.first(tenant).orElseThrow(); from <= position; from += BATCH_SIZE) {
       IndexBatch batch = new IndexBatch(rows, names, open.tenants());
-      for (StoredEntry entry : log.withParts(from, Math.min(position, from + MANY - 1))) {
+      for (StoredEntry entry : log.withParts(from, Math.min(position, from + BATCH_SIZE - 1))) {
         if (entry.header().tenant() == tenant) {
           add(entry, records, open, batch);
-          removeWhatIsGone(entry, open, names);
+          applyRemovals(entry, open, names);
         }
       }
       if (keys(open, tenant).isEmpty()) {
         // Sealed again meanwhile.
         return;
       }
-      batch.write(missed.missing(tenant, Math.min(position + 1, from + MANY)));
+      batch.write(missed.missing(tenant, Math.min(position + 1, from + BATCH_SIZE)));
     }
-    rows.write(List.of(missed.whole(tenant)));
+    rows.write(List.of(missed.complete(tenant)));
   }
 
   private void add(StoredEntry entry, EntryRecords records, Unsealed open, IndexBatch batch) {
     Header header = entry.header();
     Optional<TenantKeys> keys = keys(open, header.tenant());
     if (keys.isEmpty()) {
-      miss(header.tenant(), header.sequence(), batch);
+      skip(header.tenant(), header.sequence(), batch);
       return;
     }
-    List<Indexed> told = new ArrayList<>();
+    List<Indexed> entryRecords = new ArrayList<>();
     try {
-      told.addAll(records.of(entry));
+      entryRecords.addAll(records.of(entry));
     } catch (UnopenableException e) {
       if (keys(open, header.tenant()).isEmpty()) {
-        miss(header.tenant(), header.sequence(), batch);
+        skip(header.tenant(), header.sequence(), batch);
         return;
       }
       LOG.warn("cannot add entry {} to the audit index: {}", header.sequence(), e.getMessage());
-      told.add(EntryRecords.unreadable(header));
+      entryRecords.add(EntryRecords.unreadable(header));
     }
     if (entry.entry().event() instanceof AuditEvent.AccessRecorded event) {
-      MissingRecords.before(event, header, log::entry).ifPresent(gap -> told.add(gap.record(header, event)));
+      MissingRecords.before(event, header, log::entry).ifPresent(gap -> entryRecords.add(gap.record(header, event)));
     }
-    if (!told.isEmpty()) {
-      batch.add(told, keys.get(), record -> request(record, header, keys.get()));
+    if (!entryRecords.isEmpty()) {
+      batch.add(entryRecords, keys.get(), record -> request(record, header, keys.get()));
     }
   }
 
@@ -244,7 +244,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
     return request.isEmpty() ? header.request() : keys.request(request);
   }
 
-  private void removeWhatIsGone(StoredEntry entry, Unsealed open, Names names) {
+  private void applyRemovals(StoredEntry entry, Unsealed open, Names names) {
     if (entry.entry().event() instanceof AuditEvent.RecordsRemoved removed) {
       removed.entries().forEach(sequence -> remove(sequence, open, names));
     } else if (entry.entry().event() instanceof TenantEvent.TenantErased erased) {
@@ -256,11 +256,11 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private void remove(long sequence, Unsealed open, Names names) {
     Header header = log.requireEntry(sequence).header();
     Optional<TenantKeys> keys = keys(open, header.tenant());
-    List<Indexed> told = new IndexReader(rows, open, Set.of(), Set.of()).ofEntry(sequence);
-    if (keys.isPresent() && !told.isEmpty()) {
-      IndexBatch gone = new IndexBatch(rows, names, open.tenants());
-      gone.remove(told, record -> request(record, header, keys.get()));
-      gone.write(removals.mark());
+    List<Indexed> entryRecords = new IndexReader(rows, open, Set.of(), Set.of()).ofEntry(sequence);
+    if (keys.isPresent() && !entryRecords.isEmpty()) {
+      IndexBatch deletions = new IndexBatch(rows, names, open.tenants());
+      deletions.remove(entryRecords, record -> request(record, header, keys.get()));
+      deletions.write(removals.mark());
     }
   }
 

@@ -55,15 +55,15 @@ final class EntryRecords {
     }
     if (entry.event() instanceof AuditEvent.AccessRecorded event) {
       Optional<byte[]> frame = stored.stored(Part.VALUE);
-      return frame.isEmpty() ? List.of() : answers(entry.header(), event, frame.get());
+      return frame.isEmpty() ? List.of() : accessRecords(entry.header(), event, frame.get());
     }
     Optional<byte[]> descriptor = stored.stored(Part.DESCRIPTOR);
     return descriptor.isEmpty()
         ? List.of()
-        : List.of(own(entry.header(), entry.event(), open.opener().descriptor(entry.header(), descriptor.get())));
+        : List.of(fromDescriptor(entry.header(), entry.event(), open.opener().descriptor(entry.header(), descriptor.get())));
   }
 
-  private List<Indexed> answers(Header header, AuditEvent.AccessRecorded event, byte[] stored)
+  private List<Indexed> accessRecords(Header header, AuditEvent.AccessRecorded event, byte[] stored)
       throws UnopenableException {
     AccessFrame frame = AccessFrame.decode(event.first(), open.opener().value(header, stored));
     List<Indexed> records = new ArrayList<>(frame.records().size());
@@ -77,43 +77,43 @@ final class EntryRecords {
     return records;
   }
 
-  private Indexed own(Header header, Event event, Descriptor told) {
+  private Indexed fromDescriptor(Header header, Event event, Descriptor descriptor) {
     AuditEvent.AccessDenied denied = event instanceof AuditEvent.AccessDenied denial ? denial : null;
     long first = denied == null ? header.logTime() : denied.first();
     long last = denied == null ? header.logTime() : denied.last();
-    AccessRecord what = new AccessRecord(told.getActor(),
-        denied == null ? OperationWords.of(event, told.getPath()) : told.getOperation(),
-        path(header, denied != null, told.getPath()), told.getPolicy(), told.getClientAddress(),
-        denied == null ? "" : told.getReason(),
+    AccessRecord access = new AccessRecord(descriptor.getActor(),
+        denied == null ? OperationWords.of(event, descriptor.getPath()) : descriptor.getOperation(),
+        path(header, denied != null, descriptor.getPath()), descriptor.getPolicy(), descriptor.getClientAddress(),
+        denied == null ? "" : descriptor.getReason(),
         first,
         denied == null ? "" : Indexed.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
-        told.getPresenter(), told.getLogin());
+        descriptor.getPresenter(), descriptor.getLogin());
     return new Indexed(new Indexed.Place(last, header.sequence(), 0), header.tenant(),
-        denied == null ? "" : denied.node(), what, target(header, event, what), header.tenant());
+        denied == null ? "" : denied.node(), access, target(header, event, access), header.tenant());
   }
 
-  private static String target(Header header, Event event, AccessRecord what) {
+  private static String target(Header header, Event event, AccessRecord access) {
     if (event instanceof TenantEvent) {
-      return TenantPath.NAME.matcher(what.path()).matches() ? what.path() : "";
+      return TenantPath.NAME.matcher(access.path()).matches() ? access.path() : "";
     }
-    return event instanceof AuditEvent.AccessDenied ? targetOfPath(header, what) : "";
+    return event instanceof AuditEvent.AccessDenied ? targetOfPath(header, access) : "";
   }
 
   /** Requests for a tenant's secrets are recorded in the system tenant while that tenant has no keys. */
-  private static String targetOfPath(Header header, AccessRecord what) {
-    return header.tenant() == SYSTEM && what.operation().startsWith("secret ")
-        ? TenantPath.tenantOfPrefix(what.path())
+  private static String targetOfPath(Header header, AccessRecord access) {
+    return header.tenant() == SYSTEM && access.operation().startsWith("secret ")
+        ? TenantPath.tenantOfPrefix(access.path())
         : "";
   }
 
-  private String path(Header header, boolean denied, String told) {
+  private String path(Header header, boolean denied, String recordedPath) {
     Optional<String> inside = switch (header.kind().subject()) {
-      case SECRET, SCOPE -> Optional.of(told);
+      case SECRET, SCOPE -> Optional.of(recordedPath);
       // Tenant-wide metadata is authorized, and denied, by the reserved path that represents all secrets.
-      case NOTE -> told.equals(MetadataFields.ALL) ? Optional.of(ReservedPaths.SECRETS) : MetadataFields.path(told);
-      default -> denied ? Optional.of(told) : Optional.empty();
+      case NOTE -> recordedPath.equals(MetadataFields.ALL) ? Optional.of(ReservedPaths.SECRETS) : MetadataFields.path(recordedPath);
+      default -> denied ? Optional.of(recordedPath) : Optional.empty();
     };
     return inside.map(path -> new TenantPath(open.tenants().name(header.tenant()).orElse(""), path).full())
-        .orElse(told);
+        .orElse(recordedPath);
   }
 }

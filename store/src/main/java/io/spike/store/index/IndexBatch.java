@@ -41,24 +41,24 @@ final class IndexBatch {
   /**
    * Adds the records of one entry.
    *
-   * @param told at least one record, ordered by ordinal
+   * @param entryRecords at least one record, ordered by ordinal
    * @param keys their tenant's keys
    * @param requests returns their blinded request IDs
    */
-  void add(List<Indexed> told, TenantKeys keys, Function<Indexed, Blinded> requests) {
+  void add(List<Indexed> entryRecords, TenantKeys keys, Function<Indexed, Blinded> requests) {
     RowCipher cipher = ciphers.computeIfAbsent(keys, TenantKeys::rows);
     Map<ByteBuffer, List<Indexed>> blocks = new HashMap<>();
     Map<ByteBuffer, List<Indexed>> found = new HashMap<>();
-    for (Indexed record : told) {
+    for (Indexed record : entryRecords) {
       in(RecordBlock.key(record.place()), blocks).add(record);
       for (Lane lane : lanes(record, requests.apply(record))) {
         in(lane.key(record.place()), found).add(record);
       }
       sum(record, totals);
     }
-    Indexed first = told.getFirst();
+    Indexed first = entryRecords.getFirst();
     if (!first.node().isEmpty()) {
-      totals.merge(ByteBuffer.wrap(Totals.node(first.node())), new Totals(1, 0, first.place()), Totals::and);
+      totals.merge(ByteBuffer.wrap(Totals.node(first.node())), new Totals(1, 0, first.place()), Totals::plus);
     }
     blocks.forEach((key, block) -> rows.add(new SortedRows.Row(key.array(),
         RecordBlock.encrypt(key.array(), block, cipher))));
@@ -70,61 +70,61 @@ final class IndexBatch {
   }
 
   private void sum(Indexed record, Map<ByteBuffer, Totals> sums) {
-    AccessRecord what = record.what();
-    long actor = names.of(Lane.ACTOR, what.actor());
+    AccessRecord access = record.what();
+    long actor = names.of(Lane.ACTOR, access.actor());
     List<byte[]> keys = new ArrayList<>();
     keys.add(Totals.seen(record.tenant(), actor));
     if (record.isUse()) {
-      byte[] use = Totals.use(names.of(Lane.PATH, what.path()), actor, record.isRead(), what.version());
+      byte[] use = Totals.use(names.of(Lane.PATH, access.path()), actor, record.isRead(), access.version());
       keys.add(use);
-      if (!what.presenter().isEmpty()) {
-        keys.add(Totals.presented(use, names.of(Lane.ACTOR, what.presenter())));
+      if (!access.presenter().isEmpty()) {
+        keys.add(Totals.presented(use, names.of(Lane.ACTOR, access.presenter())));
       }
     }
-    if (what.outcome().isEmpty() && record.isByPolicy()) {
-      keys.add(Totals.granted(names.granted(record.policyOwner(), what.policy())));
+    if (access.outcome().isEmpty() && record.isByPolicy()) {
+      keys.add(Totals.granted(names.granted(record.policyOwner(), access.policy())));
     }
-    Totals one = new Totals(what.count(), what.time(), record.place());
-    keys.forEach(key -> sums.merge(ByteBuffer.wrap(key), one, Totals::and));
+    Totals one = new Totals(access.count(), access.time(), record.place());
+    keys.forEach(key -> sums.merge(ByteBuffer.wrap(key), one, Totals::plus));
   }
 
   /** The lanes that index the record, in addition to its position. */
   private List<Lane> lanes(Indexed record, Blinded request) {
-    AccessRecord what = record.what();
+    AccessRecord access = record.what();
     List<Lane> lanes = new ArrayList<>();
     lanes.add(Lane.ALL);
     String tenant = record.target().isEmpty() ? tenants.name(record.tenant()).orElse("") : record.target();
     if (!tenant.isEmpty()) {
       lanes.add(Lane.ofTenant(tenant, names));
     }
-    if (what.operation().equals(Indexed.GAP)) {
+    if (access.operation().equals(Indexed.GAP)) {
       lanes.add(Lane.GAPS);
-    } else if (what.operation().equals(Indexed.OVERFLOW)) {
-      lanes.addAll(Overflows.lanes(what, names));
+    } else if (access.operation().equals(Indexed.OVERFLOW)) {
+      lanes.addAll(Overflows.lanes(access, names));
     }
-    lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, what.actor())));
-    if (!what.presenter().isEmpty()) {
-      lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, what.presenter())));
+    lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, access.actor())));
+    if (!access.presenter().isEmpty()) {
+      lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, access.presenter())));
     }
-    lanes.add(new Lane(Lane.PATH, names.of(Lane.PATH, what.path())));
+    lanes.add(new Lane(Lane.PATH, names.of(Lane.PATH, access.path())));
     lanes.add(new Lane(Lane.REQUEST, request.high()));
-    for (String folder : Lane.folders(what.path())) {
+    for (String folder : Lane.folders(access.path())) {
       lanes.add(new Lane(Lane.FOLDER, names.of(Lane.FOLDER, folder)));
     }
     return lanes;
   }
 
   /** Deletes the records of one entry and takes them out of the totals; the only change of this batch. */
-  void remove(List<Indexed> told, Function<Indexed, Blinded> requests) {
-    Set<ByteBuffer> gone = new HashSet<>();
+  void remove(List<Indexed> entryRecords, Function<Indexed, Blinded> requests) {
+    Set<ByteBuffer> deleted = new HashSet<>();
     Map<ByteBuffer, Totals> removed = new HashMap<>();
-    for (Indexed record : told) {
-      gone.add(ByteBuffer.wrap(RecordBlock.key(record.place())));
-      lanes(record, requests.apply(record)).forEach(lane -> gone.add(ByteBuffer.wrap(lane.key(record.place()))));
+    for (Indexed record : entryRecords) {
+      deleted.add(ByteBuffer.wrap(RecordBlock.key(record.place())));
+      lanes(record, requests.apply(record)).forEach(lane -> deleted.add(ByteBuffer.wrap(lane.key(record.place()))));
       sum(record, removed);
     }
     removed.entrySet().forEach(each -> subtract(each.getKey().array(), each.getValue()));
-    gone.forEach(key -> rows.add(SortedRows.Row.gone(key.array())));
+    deleted.forEach(key -> rows.add(SortedRows.Row.deletion(key.array())));
   }
 
   private void subtract(byte[] key, Totals less) {
@@ -132,7 +132,7 @@ final class IndexBatch {
     if (row != null) {
       Totals known = Totals.decode(row);
       rows.add(known.newest().sequence() == less.newest().sequence()
-          ? SortedRows.Row.gone(key)
+          ? SortedRows.Row.deletion(key)
           : new SortedRows.Row(key, known.without(less, less.newest().time()).encode()));
     }
   }
@@ -152,7 +152,7 @@ final class IndexBatch {
       Totals sum = added.get(i).getValue();
       byte[] known = before.get(i);
       rows.add(new SortedRows.Row(added.get(i).getKey().array(),
-          (known == null ? sum : Totals.decode(known).and(sum)).encode()));
+          (known == null ? sum : Totals.decode(known).plus(sum)).encode()));
     }
     // Writing in key order is several times faster.
     rows.sort((one, other) -> Arrays.compareUnsigned(one.key(), other.key()));

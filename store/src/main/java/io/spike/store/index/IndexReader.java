@@ -31,7 +31,7 @@ public final class IndexReader {
 
   private static final int SYSTEM = 0;
   /** Number of records decrypted together. */
-  private static final int TOGETHER = 200;
+  private static final int BATCH_SIZE = 200;
   /** Maximum overflow records that a query examines per lane. */
   static final int MAX_OVERFLOWS = 1000;
   /** Keeps a page of uses below about 10 MB. */
@@ -56,17 +56,17 @@ public final class IndexReader {
   }
 
   /**
-   * Passes records to {@code taker}, newest first, until it returns false.
+   * Passes records to {@code visitor}, newest first, until it returns false.
    *
    * @param after start after this record; null to start with the newest
-   * @param most maximum records to scan, matching or not
+   * @param limit maximum records to scan, matching or not
    * @return the cursor for the next call; null at the end
    */
-  public Indexed.@Nullable Place walk(AuditFilter filter, Indexed.@Nullable Place after, int most,
-      Predicate<Indexed> taker) {
+  public Indexed.@Nullable Place walk(AuditFilter filter, Indexed.@Nullable Place after, int limit,
+      Predicate<Indexed> visitor) {
     return filter.request().isEmpty()
-        ? walk(lane(filter), filter, after, most, taker)
-        : ofRequest(filter, after, most, taker);
+        ? walk(lane(filter), filter, after, limit, visitor)
+        : ofRequest(filter, after, limit, visitor);
   }
 
   /** Whether a tenant's records were unavailable at any time since the query began. */
@@ -74,12 +74,12 @@ public final class IndexReader {
     return lacking.contains(tenant) || open.isClosed(tenant);
   }
 
-  /** Passes {@code taker} the gap records that are not older than {@code since}, newest first. */
-  public void gaps(long since, Consumer<Indexed> taker) {
+  /** Passes {@code visitor} the gap records that are not older than {@code since}, newest first. */
+  public void gaps(long since, Consumer<Indexed> visitor) {
     Indexed.Place last = null;
     do {
-      last = walk(Optional.of(Lane.GAPS), since(since), last, TOGETHER, gap -> {
-        taker.accept(gap);
+      last = walk(Optional.of(Lane.GAPS), since(since), last, BATCH_SIZE, gap -> {
+        visitor.accept(gap);
         return true;
       });
     } while (last != null);
@@ -99,24 +99,24 @@ public final class IndexReader {
   /** A record that ends after {@code until} may begin before it, so the search cannot start there. */
   private static boolean overlaps(Indexed overflow, AuditFilter filter) {
     return (filter.until() == 0 || overflow.what().time() < filter.until())
-        && filter.holdsEntry(overflow.place().sequence(), overflow.tenant());
+        && filter.matchesEntry(overflow.place().sequence(), overflow.tenant());
   }
 
   private static AuditFilter since(long since) {
     return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
   }
 
-  private Indexed.@Nullable Place walk(Optional<Lane> lane, AuditFilter filter, Indexed.@Nullable Place after, int most,
-      Predicate<Indexed> taker) {
+  private Indexed.@Nullable Place walk(Optional<Lane> lane, AuditFilter filter, Indexed.@Nullable Place after, int limit,
+      Predicate<Indexed> visitor) {
     Indexed.Place last = after;
-    for (int looked = 0; looked < most;) {
-      int together = Math.min(TOGETHER, most - looked);
+    for (int scanned = 0; scanned < limit;) {
+      int batchSize = Math.min(BATCH_SIZE, limit - scanned);
       Chunk chunk = lane.isPresent()
-          ? byTime(lane.get(), filter, last, together)
-          : byPosition(filter, last, together);
-      for (Indexed record : records(chunk.places)) {
+          ? byTime(lane.get(), filter, last, batchSize)
+          : byPosition(filter, last, batchSize);
+      for (Indexed record : records(chunk.positions)) {
         last = record.place();
-        if (filter.holds(record, open.tenants()) && !taker.test(record)) {
+        if (filter.matches(record, open.tenants()) && !visitor.test(record)) {
           return last;
         }
       }
@@ -124,32 +124,32 @@ public final class IndexReader {
       if (last == null) {
         return null;
       }
-      looked += TOGETHER;
+      scanned += BATCH_SIZE;
     }
     return last;
   }
 
   /** Each tenant blinds a request id differently, so one lane for each is merged. */
-  private Indexed.@Nullable Place ofRequest(AuditFilter filter, Indexed.@Nullable Place after, int most,
-      Predicate<Indexed> taker) {
-    List<Indexed.Place> places = new ArrayList<>();
+  private Indexed.@Nullable Place ofRequest(AuditFilter filter, Indexed.@Nullable Place after, int limit,
+      Predicate<Indexed> visitor) {
+    List<Indexed.Place> positions = new ArrayList<>();
     Indexed.Place end = null;
     for (int tenant : filter.tenant() == null ? tenants : Set.copyOf(List.of(SYSTEM, filter.tenant()))) {
       Optional<TenantKeys> keys = open.keys().of(tenant);
       if (keys.isPresent()) {
-        Chunk chunk = byTime(new Lane(Lane.REQUEST, keys.get().request(filter.request()).high()), filter, after, most);
-        places.addAll(chunk.places);
+        Chunk chunk = byTime(new Lane(Lane.REQUEST, keys.get().request(filter.request()).high()), filter, after, limit);
+        positions.addAll(chunk.positions);
         if (chunk.last != null && (end == null || Indexed.Place.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
           end = chunk.last;
         }
       }
     }
-    places.sort(Indexed.Place.NEWEST_FIRST);
-    for (Indexed record : records(places)) {
+    positions.sort(Indexed.Place.NEWEST_FIRST);
+    for (Indexed record : records(positions)) {
       if (end != null && Indexed.Place.NEWEST_FIRST.compare(record.place(), end) > 0) {
         break;
       }
-      if (filter.holds(record, open.tenants()) && !taker.test(record.ofRequest(filter.request()))) {
+      if (filter.matches(record, open.tenants()) && !visitor.test(record.ofRequest(filter.request()))) {
         return record.place();
       }
     }
@@ -157,10 +157,10 @@ public final class IndexReader {
   }
 
   List<Indexed> ofEntry(long sequence) {
-    List<Indexed.Place> places = new ArrayList<>();
+    List<Indexed.Place> positions = new ArrayList<>();
     byte[] prefix = RecordBlock.prefix(sequence);
-    rows.scan(prefix, prefix, (key, row) -> places.addAll(RecordBlock.places(key, row)));
-    return records(places.reversed());
+    rows.scan(prefix, prefix, (key, row) -> positions.addAll(RecordBlock.positions(key, row)));
+    return records(positions.reversed());
   }
 
   /** The most selective lane for the filter; empty if scanning by position is better. */
@@ -185,98 +185,98 @@ public final class IndexReader {
   /**
    * The next records of a scan.
    *
-   * @param places positions of the candidates
+   * @param positions positions of the candidates
    * @param last the last position scanned; null at the end
    */
-  private record Chunk(List<Indexed.Place> places, Indexed.@Nullable Place last) {
+  private record Chunk(List<Indexed.Place> positions, Indexed.@Nullable Place last) {
 
-    /** {@code next} must hold at least {@code most} records unless the scan is at its end. */
-    static Chunk of(List<Looked> next, int most) {
-      List<Looked> looked = next.subList(0, Math.min(most, next.size()));
-      return new Chunk(looked.stream().filter(Looked::wanted).map(Looked::place).toList(),
-          looked.size() < most ? null : looked.getLast().place);
+    /** {@code next} must hold at least {@code limit} records unless the scan is at its end. */
+    static Chunk of(List<Scanned> next, int limit) {
+      List<Scanned> scanned = next.subList(0, Math.min(limit, next.size()));
+      return new Chunk(scanned.stream().filter(Scanned::candidate).map(Scanned::position).toList(),
+          scanned.size() < limit ? null : scanned.getLast().position);
     }
   }
 
-  /** @param wanted whether its entry may match */
-  private record Looked(Indexed.Place place, boolean wanted) {}
+  /** @param candidate whether its entry may match */
+  private record Scanned(Indexed.Place position, boolean candidate) {}
 
-  private Chunk byTime(Lane lane, AuditFilter filter, Indexed.@Nullable Place after, int most) {
-    List<Looked> looked = new ArrayList<>();
+  private Chunk byTime(Lane lane, AuditFilter filter, Indexed.@Nullable Place after, int limit) {
+    List<Scanned> scanned = new ArrayList<>();
     // Several entries may have records in the same time bucket; they are sorted together.
-    List<Looked> moment = new ArrayList<>();
+    List<Scanned> moment = new ArrayList<>();
     long newest = after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
     rows.scan(lane.prefix(), lane.from(newest), (key, row) -> {
-      List<Indexed.Place> places = Lane.places(key, row);
+      List<Indexed.Place> positions = Lane.positions(key, row);
       if (!moment.isEmpty()
-          && Lane.moment(moment.getFirst().place.time()) != Lane.moment(places.getFirst().time())) {
-        settle(moment, looked);
+          && Lane.moment(moment.getFirst().position.time()) != Lane.moment(positions.getFirst().time())) {
+        flushMoment(moment, scanned);
       }
-      boolean wanted = filter.holdsEntry(places.getFirst().sequence(), Lane.tenant(row));
-      for (Indexed.Place place : places) {
-        if (place.time() <= newest && place.time() >= filter.since()
-            && (after == null || Indexed.Place.NEWEST_FIRST.compare(after, place) < 0)) {
-          moment.add(new Looked(place, wanted));
+      boolean candidate = filter.matchesEntry(positions.getFirst().sequence(), Lane.tenant(row));
+      for (Indexed.Place position : positions) {
+        if (position.time() <= newest && position.time() >= filter.since()
+            && (after == null || Indexed.Place.NEWEST_FIRST.compare(after, position) < 0)) {
+          moment.add(new Scanned(position, candidate));
         }
       }
-      return looked.size() < most && Lane.moment(places.getFirst().time()) >= Lane.moment(filter.since());
+      return scanned.size() < limit && Lane.moment(positions.getFirst().time()) >= Lane.moment(filter.since());
     });
-    settle(moment, looked);
-    return Chunk.of(looked, most);
+    flushMoment(moment, scanned);
+    return Chunk.of(scanned, limit);
   }
 
-  private static void settle(List<Looked> moment, List<Looked> looked) {
-    moment.sort(Comparator.comparing(Looked::place, Indexed.Place.NEWEST_FIRST));
-    looked.addAll(moment);
+  private static void flushMoment(List<Scanned> moment, List<Scanned> scanned) {
+    moment.sort(Comparator.comparing(Scanned::position, Indexed.Place.NEWEST_FIRST));
+    scanned.addAll(moment);
     moment.clear();
   }
 
-  private Chunk byPosition(AuditFilter filter, Indexed.@Nullable Place after, int most) {
-    List<Looked> looked = new ArrayList<>();
+  private Chunk byPosition(AuditFilter filter, Indexed.@Nullable Place after, int limit) {
+    List<Scanned> scanned = new ArrayList<>();
     byte[] all = {RecordBlock.TABLE};
     byte[] begin = after != null
         ? RecordBlock.key(after)
         : filter.to() > 0 ? RecordBlock.prefix(filter.to()) : all;
     rows.scan(all, begin, (key, row) -> {
-      for (Indexed.Place place : RecordBlock.places(key, row)) {
-        if (place.sequence() < filter.from()) {
+      for (Indexed.Place position : RecordBlock.positions(key, row)) {
+        if (position.sequence() < filter.from()) {
           return false;
         }
-        if (after == null || Indexed.Place.NEWEST_FIRST.compare(after.timeless(), place) < 0) {
-          looked.add(new Looked(place, filter.holdsEntry(place.sequence(), Lane.tenant(row))));
+        if (after == null || Indexed.Place.NEWEST_FIRST.compare(after.timeless(), position) < 0) {
+          scanned.add(new Scanned(position, filter.matchesEntry(position.sequence(), Lane.tenant(row))));
         }
       }
-      return looked.size() < most;
+      return scanned.size() < limit;
     });
-    return Chunk.of(looked, most);
+    return Chunk.of(scanned, limit);
   }
 
-  /** The records that can be decrypted, in the order of {@code places}; a tenant's keys may be gone. */
-  private List<Indexed> records(List<Indexed.Place> places) {
+  /** The records that can be decrypted, in the order of {@code positions}; a tenant's keys may be gone. */
+  private List<Indexed> records(List<Indexed.Place> positions) {
     Map<ByteBuffer, Set<Integer>> blocks = new LinkedHashMap<>();
-    for (Indexed.Place place : places) {
-      blocks.computeIfAbsent(ByteBuffer.wrap(RecordBlock.key(place)), _ -> new HashSet<>()).add(place.ordinal());
+    for (Indexed.Place position : positions) {
+      blocks.computeIfAbsent(ByteBuffer.wrap(RecordBlock.key(position)), _ -> new HashSet<>()).add(position.ordinal());
     }
     Iterator<byte @Nullable []> stored = rows.getAll(blocks.keySet().stream().map(ByteBuffer::array).toList())
         .iterator();
     Map<Indexed.Place, Indexed> found = new HashMap<>();
-    blocks.forEach((key, wanted) -> {
+    blocks.forEach((key, ordinals) -> {
       byte[] row = stored.next();
       if (row != null) {
-        decrypt(key.array(), row, wanted::contains).forEach(record -> found.put(record.place().timeless(), record));
+        decrypt(key.array(), row, ordinals::contains).forEach(record -> found.put(record.place().timeless(), record));
       }
     });
-    return places.stream().flatMap(place -> Stream.ofNullable(found.get(place.timeless()))).toList();
+    return positions.stream().flatMap(position -> Stream.ofNullable(found.get(position.timeless()))).toList();
   }
 
-  private List<Indexed> decrypt(byte[] key, byte[] row, IntPredicate wanted) {
+  private List<Indexed> decrypt(byte[] key, byte[] row, IntPredicate ordinals) {
     Optional<RowCipher> cipher = ciphers.computeIfAbsent(Lane.tenant(row),
         number -> open.keys().of(number).map(TenantKeys::rows));
     if (cipher.isEmpty()) {
       return List.of();
     }
     try {
-      return RecordBlock.decrypt(key, row, cipher.get(), wanted);
+      return RecordBlock.decrypt(key, row, cipher.get(), ordinals);
     } catch (UnopenableException e) {
       throw new IllegalStateException("cannot decrypt a row of the audit index: " + e.getMessage(), e);
     }
@@ -286,10 +286,10 @@ public final class IndexReader {
   public record Uses(List<SummedUse> uses, Indexed.@Nullable Place next) {}
 
   /**
-   * Who used a path, or what an actor used, in the filter's time range; counts {@code most} records per call, or
+   * Who used a path, or what an actor used, in the filter's time range; counts {@code limit} records per call, or
    * fewer if they make up {@link #MAX_USES} uses. All-time uses of a path are precomputed.
    */
-  public Uses uses(AuditFilter filter, Indexed.@Nullable Place after, int most) {
+  public Uses uses(AuditFilter filter, Indexed.@Nullable Place after, int limit) {
     if (after == null && !filter.path().isEmpty()) {
       List<SummedUse> all = usesOf(filter.path()).stream().filter(use -> use.newest().place().time() >= filter.since())
           .filter(use -> filter.until() == 0 || use.first() < filter.until()).toList();
@@ -300,14 +300,14 @@ public final class IndexReader {
     }
     record Kind(String path, String actor, String presenter, boolean read, long version) {}
     Map<Kind, SummedUse> counted = new HashMap<>();
-    Indexed.Place next = walk(filter, after, most, record -> {
+    Indexed.Place next = walk(filter, after, limit, record -> {
       if (record.isUse()) {
-        AccessRecord what = record.what();
-        counted.merge(new Kind(what.path(), what.actor(), "", record.isRead(), what.version()),
-            new SummedUse(record, what.count(), what.time()), SummedUse::and);
-        if (!what.presenter().isEmpty()) {
-          counted.merge(new Kind(what.path(), what.actor(), what.presenter(), record.isRead(), what.version()),
-              new SummedUse(record, what.count(), what.time(), true), SummedUse::and);
+        AccessRecord access = record.what();
+        counted.merge(new Kind(access.path(), access.actor(), "", record.isRead(), access.version()),
+            new SummedUse(record, access.count(), access.time()), SummedUse::and);
+        if (!access.presenter().isEmpty()) {
+          counted.merge(new Kind(access.path(), access.actor(), access.presenter(), record.isRead(), access.version()),
+              new SummedUse(record, access.count(), access.time(), true), SummedUse::and);
         }
       }
       return counted.size() < MAX_USES;

@@ -68,9 +68,9 @@ record Lane(byte table, long id) {
   }
 
   /** The key of the row for the record at this position. */
-  byte[] key(Indexed.Place place) {
-    return ByteBuffer.allocate(1 + 8 + 8 + 8).put(table).putLong(id).putLong(~moment(place.time()))
-        .putLong(~place.sequence()).array();
+  byte[] key(Indexed.Place position) {
+    return ByteBuffer.allocate(1 + 8 + 8 + 8).put(table).putLong(id).putLong(~moment(position.time()))
+        .putLong(~position.sequence()).array();
   }
 
   static long moment(long time) {
@@ -91,14 +91,14 @@ record Lane(byte table, long id) {
   }
 
   /** The positions of a row's records, unordered. */
-  static List<Indexed.Place> places(byte[] key, byte[] row) {
+  static List<Indexed.Place> positions(byte[] key, byte[] row) {
     ByteBuffer in = ByteBuffer.wrap(key, 1 + 8, 8 + 8);
     long time = ~in.getLong() << MOMENT;
     long sequence = ~in.getLong();
-    List<Indexed.Place> places = new ArrayList<>();
+    List<Indexed.Place> positions = new ArrayList<>();
     for (ByteBuffer each = ByteBuffer.wrap(row, 4, row.length - 4); each.hasRemaining();) {
-      places.add(new Indexed.Place(time | each.getInt(), sequence, each.getInt()));
+      positions.add(new Indexed.Place(time | each.getInt(), sequence, each.getInt()));
     }
-    return places;
+    return positions;
   }
 }

@@ -43,9 +43,9 @@ final class MissedTenants {
   }
 
   /** Marks a tenant as fully indexed; write it together with its last skipped entries. */
-  Row whole(int tenant) {
+  Row complete(int tenant) {
     first.remove(tenant);
-    return Row.gone(key(tenant));
+    return Row.deletion(key(tenant));
   }
 
   void clear() {

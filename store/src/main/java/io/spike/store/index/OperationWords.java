@@ -28,18 +28,18 @@ public final class OperationWords {
     return switch (event) {
       case TenantEvent.TenantChanged changed -> of(changed.changes());
       case TenantEvent.TenantKeysMoved moved -> moved.threshold() == 0 ? "tenant return-key" : "tenant hold-key";
-      default -> event.kind() == EntryKind.NOTE_WRITTEN ? ofNote(path) : of(event.kind());
+      default -> event.kind() == EntryKind.NOTE_WRITTEN ? ofMetadata(path) : of(event.kind());
     };
   }
 
   public static Set<String> all() {
-    Set<String> words = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
+    Set<String> names = new TreeSet<>(List.of("tenant return-key", "tenant suspend", "tenant resume", "tenant seal",
         "tenant unseal", "tenant close", "tenant open", "tenant break-glass", "tenant terms", "token change",
         "mount change"));
     Stream.of(EntryKind.values()).filter(kind -> kind.subject() != Subject.LOG && kind.subject() != Subject.NODE
         && kind != EntryKind.ACCESS_RECORDED && !RetentionHead.Records.DENIALS.areIn(kind))
-        .forEach(kind -> words.add(of(kind)));
-    return words;
+        .forEach(kind -> names.add(of(kind)));
+    return names;
   }
 
   /** A change of a single state setting has its own operation name. */
@@ -57,7 +57,7 @@ public final class OperationWords {
     };
   }
 
-  private static String ofNote(String name) {
+  private static String ofMetadata(String name) {
     return switch (name) {
       case MetadataFields.ALL -> "tenant terms";
       case MountTable.NAME -> "mount change";

@@ -21,7 +21,7 @@ import java.util.function.IntPredicate;
 final class RecordBlock {
 
   static final byte TABLE = 'r';
-  private static final int PLACES = 16;
+  private static final int SLOTS = 16;
   private static final int HEAD = 4 + 2;
 
   private RecordBlock() {}
@@ -32,21 +32,21 @@ final class RecordBlock {
   }
 
   /** The key of the row for the record at this position. */
-  static byte[] key(Indexed.Place place) {
-    return ByteBuffer.allocate(1 + 8 + 4).put(TABLE).putLong(~place.sequence()).putInt(~(place.ordinal() / PLACES))
+  static byte[] key(Indexed.Place position) {
+    return ByteBuffer.allocate(1 + 8 + 4).put(TABLE).putLong(~position.sequence()).putInt(~(position.ordinal() / SLOTS))
         .array();
   }
 
   /** The positions of a row's records, last first, without their times. */
-  static List<Indexed.Place> places(byte[] key, byte[] row) {
-    int taken = ByteBuffer.wrap(row, 4, 2).getShort();
-    List<Indexed.Place> places = new ArrayList<>();
-    for (int i = PLACES - 1; i >= 0; i--) {
-      if ((taken >> i & 1) != 0) {
-        places.add(new Indexed.Place(0, sequence(key), first(key) + i));
+  static List<Indexed.Place> positions(byte[] key, byte[] row) {
+    int occupied = ByteBuffer.wrap(row, 4, 2).getShort();
+    List<Indexed.Place> positions = new ArrayList<>();
+    for (int i = SLOTS - 1; i >= 0; i--) {
+      if ((occupied >> i & 1) != 0) {
+        positions.add(new Indexed.Place(0, sequence(key), first(key) + i));
       }
     }
-    return places;
+    return positions;
   }
 
   private static long sequence(byte[] key) {
@@ -54,7 +54,7 @@ final class RecordBlock {
   }
 
   private static int first(byte[] key) {
-    return ~ByteBuffer.wrap(key, 1 + 8, 4).getInt() * PLACES;
+    return ~ByteBuffer.wrap(key, 1 + 8, 4).getInt() * SLOTS;
   }
 
   /** Encrypts the records of one row, ordered by ordinal. */
@@ -62,7 +62,7 @@ final class RecordBlock {
     byte[] node = records.getFirst().node().getBytes(UTF_8);
     List<byte[]> contents = new ArrayList<>(records.size());
     int size = 1 + node.length;
-    int taken = 0;
+    int occupied = 0;
     for (Indexed record : records) {
       byte[] what = record.what().encode();
       byte[] target = record.target().getBytes(UTF_8);
@@ -70,30 +70,30 @@ final class RecordBlock {
           .put((byte) target.length).put(target).putInt(what.length).put(what).array();
       contents.add(content);
       size += content.length;
-      taken |= 1 << record.place().ordinal() % PLACES;
+      occupied |= 1 << record.place().ordinal() % SLOTS;
     }
     ByteBuffer all = ByteBuffer.allocate(size).put((byte) node.length).put(node);
     contents.forEach(all::put);
     byte[] encrypted = cipher.encrypt(key, all.array());
-    return ByteBuffer.allocate(HEAD + encrypted.length).putInt(records.getFirst().tenant()).putShort((short) taken)
+    return ByteBuffer.allocate(HEAD + encrypted.length).putInt(records.getFirst().tenant()).putShort((short) occupied)
         .put(encrypted).array();
   }
 
   /** Decrypts the records of a row that have the wanted ordinals. */
-  static List<Indexed> decrypt(byte[] key, byte[] row, RowCipher cipher, IntPredicate wanted)
+  static List<Indexed> decrypt(byte[] key, byte[] row, RowCipher cipher, IntPredicate selected)
       throws UnopenableException {
     ByteBuffer in = ByteBuffer.wrap(cipher.decrypt(key, row, HEAD));
     String node = new String(next(in, in.get()), UTF_8);
     int tenant = ByteBuffer.wrap(row).getInt();
-    int taken = ByteBuffer.wrap(row, 4, 2).getShort();
+    int occupied = ByteBuffer.wrap(row, 4, 2).getShort();
     List<Indexed> records = new ArrayList<>();
-    for (int i = 0; i < PLACES; i++) {
-      if ((taken >> i & 1) != 0) {
+    for (int i = 0; i < SLOTS; i++) {
+      if ((occupied >> i & 1) != 0) {
         int policyOwner = in.getInt();
         byte[] target = next(in, in.get());
         byte[] content = next(in, in.getInt());
         int ordinal = first(key) + i;
-        if (wanted.test(ordinal)) {
+        if (selected.test(ordinal)) {
           AccessRecord what = AccessRecord.decode(content);
           records.add(new Indexed(new Indexed.Place(what.last(), sequence(key), ordinal), tenant, node, what,
               new String(target, UTF_8), policyOwner));

@@ -43,7 +43,7 @@ final class Removals {
   void erase(int tenant, LongToIntFunction tenantOfEntry) {
     List<Row> seen = new ArrayList<>();
     byte[] prefix = Totals.seen(tenant);
-    rows.scan(prefix, prefix, (key, _) -> seen.add(Row.gone(key)));
+    rows.scan(prefix, prefix, (key, _) -> seen.add(Row.deletion(key)));
     if (seen.isEmpty()) {
       return;
     }
@@ -52,7 +52,7 @@ final class Removals {
       if (WITH_TENANT.contains(key[0])
           ? Lane.tenant(value) == tenant
           : TOTALS.contains(key[0]) && tenantOfEntry.applyAsInt(Totals.decode(value).newest().sequence()) == tenant) {
-        gone.add(Row.gone(key));
+        gone.add(Row.deletion(key));
       }
       if (gone.size() == MAX_ROWS) {
         rows.write(gone);

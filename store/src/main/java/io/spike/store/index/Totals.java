@@ -72,7 +72,7 @@ record Totals(long count, long first, Indexed.Place newest) {
         .putInt(newest.ordinal()).array();
   }
 
-  Totals and(Totals other) {
+  Totals plus(Totals other) {
     return new Totals(count + other.count, Math.min(first, other.first),
         other.newest.time() >= newest.time() ? other.newest : newest);
   }

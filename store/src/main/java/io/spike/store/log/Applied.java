@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** A newly applied entry with its payloads. */
-public record Applied(Entry entry, List<EncryptedPart> parts) implements StoredEntry {
+public record Applied(Entry entry, List<EncryptedPart> payloads) implements StoredEntry {
 
   @Override
-  public Optional<byte[]> stored(Part part) {
-    return parts.stream().filter(each -> each.info().part() == part).findFirst().map(EncryptedPart::stored);
+  public Optional<byte[]> stored(Part type) {
+    return payloads.stream().filter(each -> each.info().part() == type).findFirst().map(EncryptedPart::stored);
   }
 }

@@ -43,11 +43,11 @@ final class BackupRestore {
 
   /** The change that ends a restore. */
   static Change finished() {
-    return Change.delete(Family.META, Keys.FILLING);
+    return Change.delete(Family.META, Keys.RESTORE_PROGRESS);
   }
 
   boolean isInProgress() {
-    return rows.get(Family.META, Keys.FILLING) != null;
+    return rows.get(Family.META, Keys.RESTORE_PROGRESS) != null;
   }
 
   /** Whether the batch begins a restore or arrives during one. */
@@ -70,13 +70,13 @@ final class BackupRestore {
   }
 
   private Optional<Refusal> accept(ByteString proposal, Completion completion) throws IOException {
-    RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, Keys.FILLING));
+    RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, Keys.RESTORE_PROGRESS));
     Optional<LogPart> decoded = state.get().cluster() == null ? LogPart.decode(proposal) : Optional.empty();
     if (decoded.isEmpty()) {
       return Optional.of(new Refusal.NotReady());
     }
     LogPart chunk = decoded.get();
-    if (RestoreProgress.has(progress, chunk)) {
+    if (RestoreProgress.isAccepted(progress, chunk)) {
       return Optional.empty();
     }
     Optional<Refusal> refusal = RestoreProgress.refusal(progress, chunk);

@@ -72,8 +72,8 @@ public final class EventLogReplay {
     for (int done = 0; done < entries.size();) {
       int end = done + 1;
       // The window reads only rows from before the batch, so no record may expire in the batch that adds it.
-      long longest = entries.get(done).header().logTime() + Window.LENGTH;
-      while (end < entries.size() && entries.get(end).header().logTime() <= longest) {
+      long windowEnd = entries.get(done).header().logTime() + Window.LENGTH;
+      while (end < entries.size() && entries.get(end).header().logTime() <= windowEnd) {
         end++;
       }
       fold(entries.subList(done, end), stored.subList(done, end));

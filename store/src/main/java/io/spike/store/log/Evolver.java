@@ -37,7 +37,7 @@ final class Evolver implements Fold {
 
   private final Entry entry;
   private final Header header;
-  private final Iterator<byte[]> renewed;
+  private final Iterator<byte[]> replacements;
   private final Transaction view;
   private final byte[] headKey;
   private final List<Change> changes = new ArrayList<>();
@@ -53,10 +53,10 @@ final class Evolver implements Fold {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Step(LogState state, byte[] leaf, List<Change> changes) {}
 
-  private Evolver(LogState state, Entry entry, List<byte[]> renewed, Transaction view) {
+  private Evolver(LogState state, Entry entry, List<byte[]> replacements, Transaction view) {
     this.state = state;
     this.entry = entry;
-    this.renewed = renewed.iterator();
+    this.replacements = replacements.iterator();
     this.view = view;
     this.header = entry.header();
     this.headKey = Keys.head(header.tenant(), header.kind().subject(), header.stream());
@@ -68,21 +68,21 @@ final class Evolver implements Fold {
    * @param before the state before it
    * @param bytes the stored entry
    * @param stored its stored payloads; missing ones were removed later
-   * @param renewed the stored payloads of a *PayloadsResealed*, in its order; none if they are unavailable
+   * @param replacements the stored payloads of a *PayloadsResealed*, in its order; none if they are unavailable
    * @param view reads the heads as they were before the entry
    * @param window returns, and then skips, the records that expire with this entry
    */
   static Step evolve(LogState before, Entry entry, byte[] bytes, List<EncryptedPart> stored,
-      List<byte[]> renewed, Transaction view, Window window) {
-    return new Evolver(before, entry, renewed, view).step(bytes, stored, window);
+      List<byte[]> replacements, Transaction view, Window window) {
+    return new Evolver(before, entry, replacements, view).step(bytes, stored, window);
   }
 
   private Step step(byte[] bytes, List<EncryptedPart> stored, Window window) {
     long sequence = header.sequence();
     for (PartInfo info : header.parts()) {
-      changes.add(part(info, stored));
+      changes.add(payloadChange(info, stored));
     }
-    use();
+    updateUsage();
     entry.event().evolve(header, this);
     if (!header.kind().control() && header.ordinal() == 0) {
       byte[] request = Keys.request(header.tenant(), header.actor(), header.request());
@@ -101,7 +101,7 @@ final class Evolver implements Fold {
   }
 
   /** Updates usage. An entry that raises the feature level takes effect after this and counts all usage itself. */
-  private void use() {
+  private void updateUsage() {
     Cluster cluster = state.cluster();
     if (cluster == null || cluster.featureLevel() < FeatureLevel.USE) {
       return;
@@ -129,7 +129,7 @@ final class Evolver implements Fold {
 
   @Override
   public void countUse() {
-    UseCount.of(view, sequence -> valueBytes(entry(sequence)))
+    UsageCount.of(view, sequence -> valueBytes(entry(sequence)))
         .forEach((tenant, use) -> put(Subject.USE, Use.stream(tenant), use.encode()));
   }
 
@@ -144,10 +144,10 @@ final class Evolver implements Fold {
     return added;
   }
 
-  private Change part(PartInfo info, List<EncryptedPart> stored) {
+  private Change payloadChange(PartInfo info, List<EncryptedPart> stored) {
     byte[] payload = REMOVED;
-    for (EncryptedPart part : stored) {
-      payload = part.info().part() == info.part() ? part.stored() : payload;
+    for (EncryptedPart encrypted : stored) {
+      payload = encrypted.info().part() == info.part() ? encrypted.stored() : payload;
     }
     byte[] counted = counted(epoch(info.part()), info);
     Family family = info.part() == Part.KEYS ? Family.KEYS : Family.PAYLOADS;
@@ -159,8 +159,8 @@ final class Evolver implements Fold {
   }
 
   /** The key epoch that a payload was first stored under, which the payload itself also records while it exists. */
-  private int epoch(Part part) {
-    return switch (part) {
+  private int epoch(Part type) {
+    return switch (type) {
       case DESCRIPTOR, VALUE -> header.keyEpoch();
       case KEYS, REQUEST -> Payload.CLEAR_EPOCH;
     };
@@ -245,7 +245,7 @@ final class Evolver implements Fold {
   @Override
   public void renew(PayloadKey payload, int epoch) {
     PartInfo info = entry(payload.sequence()).part(payload.part()).orElseThrow();
-    byte[] stored = renewed.hasNext() ? renewed.next() : REMOVED;
+    byte[] stored = replacements.hasNext() ? replacements.next() : REMOVED;
     changes.add(Change.put(Family.PAYLOADS, Keys.part(payload.sequence(), payload.part()), stored,
         counted(epoch, info)));
   }

@@ -14,7 +14,7 @@ final class Keys {
   /** The {@code meta} row that holds the log state. */
   static final byte[] STATE = {'s', 't', 'a', 't', 'e'};
   /** The {@code meta} row that exists while a backup is being restored into an empty log. */
-  static final byte[] FILLING = {'f', 'i', 'l', 'l', 'i', 'n', 'g'};
+  static final byte[] RESTORE_PROGRESS = {'f', 'i', 'l', 'l', 'i', 'n', 'g'};
   /** First byte of window rows by request. */
   static final byte BY_REQUEST = 0;
   /** First byte of window rows by age. */
@@ -38,8 +38,8 @@ final class Keys {
     return node[8];
   }
 
-  static byte[] part(long sequence, Part part) {
-    return ByteBuffer.allocate(9).putLong(sequence).put((byte) part.code()).array();
+  static byte[] part(long sequence, Part type) {
+    return ByteBuffer.allocate(9).putLong(sequence).put((byte) type.code()).array();
   }
 
   static byte[] head(int tenant, Subject subject, Blinded stream) {

@@ -31,7 +31,7 @@ public final class LogCopy implements AutoCloseable {
       EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.TENANT_KEY_RETIRED, EntryKind.TENANT_KEYS_MOVED,
       EntryKind.TENANT_KEYS_ERASED, EntryKind.TENANT_PAYLOADS_ERASED);
   /** Maximum bytes of rows in a chunk, unless a single row is larger. */
-  private static final int PART = 1 << 20;
+  private static final int MAX_CHUNK_BYTES = 1 << 20;
 
   private final LogState state;
   private final Rows rows;
@@ -45,7 +45,7 @@ public final class LogCopy implements AutoCloseable {
   /** Receives the chunks in order. */
   @FunctionalInterface
   public interface Sink {
-    void take(LogPart part) throws IOException;
+    void accept(LogPart chunk) throws IOException;
   }
 
   private LogCopy(LogState state, Rows rows, AutoCloseable held) {
@@ -111,31 +111,31 @@ public final class LogCopy implements AutoCloseable {
    * @throws IllegalStateException if the snapshot was closed meanwhile
    * @throws java.io.UncheckedIOException if the store cannot be read
    */
-  public void parts(byte[] backup, Sink sink) throws IOException {
+  public void writeChunks(byte[] backup, Sink sink) throws IOException {
     long number = 0;
     for (Family family : FAMILIES) {
       byte[] from = {};
-      for (List<Change> some = some(family, from); !some.isEmpty(); some = some(family, from)) {
-        sink.take(new LogPart(backup, number++, some, new byte[0]));
-        byte[] last = some.getLast().key();
+      for (List<Change> batch = nextRows(family, from); !batch.isEmpty(); batch = nextRows(family, from)) {
+        sink.accept(new LogPart(backup, number++, batch, new byte[0]));
+        byte[] last = batch.getLast().key();
         from = Arrays.copyOf(last, last.length + 1);
       }
     }
-    sink.take(new LogPart(backup, number, List.of(), state.encode()));
+    sink.accept(new LogPart(backup, number, List.of(), state.encode()));
   }
 
-  private List<Change> some(Family family, byte[] from) {
-    List<Change> some = new ArrayList<>();
+  private List<Change> nextRows(Family family, byte[] from) {
+    List<Change> batch = new ArrayList<>();
     long[] bytes = new long[1];
     rows.scan(family, from, (key, value) -> {
       bytes[0] += key.length + value.length;
-      if (!some.isEmpty() && bytes[0] > PART) {
+      if (!batch.isEmpty() && bytes[0] > MAX_CHUNK_BYTES) {
         return false;
       }
-      some.add(Change.put(family, key, value));
+      batch.add(Change.put(family, key, value));
       return true;
     });
-    return some;
+    return batch;
   }
 
   @Override

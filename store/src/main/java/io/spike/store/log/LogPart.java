@@ -31,33 +31,33 @@ public record LogPart(byte[] backup, long number, List<Change> rows, byte[] stat
 
   /** Encodes this chunk as a proposal. */
   public byte[] encode() {
-    var part = io.spike.store.proto.LogPart.newBuilder().setBackup(UnsafeByteOperations.unsafeWrap(backup))
+    var chunk = io.spike.store.proto.LogPart.newBuilder().setBackup(UnsafeByteOperations.unsafeWrap(backup))
         .setNumber(number).setState(UnsafeByteOperations.unsafeWrap(state));
     for (Change row : rows) {
       byte[] value = row.value();
-      part.addRowsBuilder().setFamily(row.family().number()).setKey(UnsafeByteOperations.unsafeWrap(row.key()))
+      chunk.addRowsBuilder().setFamily(row.family().number()).setKey(UnsafeByteOperations.unsafeWrap(row.key()))
           .setValue(value == null ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(value));
     }
-    return io.spike.store.proto.Proposal.newBuilder().setFormat(Proposal.FORMAT).setLogPart(part).build().toByteArray();
+    return io.spike.store.proto.Proposal.newBuilder().setFormat(Proposal.FORMAT).setLogPart(chunk).build().toByteArray();
   }
 
   /** Reads what {@link #encode} wrote; empty for other proposals and for malformed bytes. Never throws. */
   public static Optional<LogPart> decode(ByteString proposal) {
     try {
       var in = io.spike.store.proto.Proposal.parseFrom(proposal);
-      var part = in.getLogPart();
+      var chunk = in.getLogPart();
       if (in.getFormat() != Proposal.FORMAT || !in.hasLogPart() || in.getCommandsCount() > 0
-          || part.getBackup().size() != ID || part.getNumber() < 0
-          || part.getState().isEmpty() == (part.getRowsCount() == 0)) {
+          || chunk.getBackup().size() != ID || chunk.getNumber() < 0
+          || chunk.getState().isEmpty() == (chunk.getRowsCount() == 0)) {
         return Optional.empty();
       }
-      List<Change> rows = new ArrayList<>(part.getRowsCount());
-      for (var row : part.getRowsList()) {
+      List<Change> rows = new ArrayList<>(chunk.getRowsCount());
+      for (var row : chunk.getRowsList()) {
         rows.add(
             Change.put(Family.numbered(row.getFamily()), row.getKey().toByteArray(), row.getValue().toByteArray()));
       }
-      return Optional.of(new LogPart(part.getBackup().toByteArray(), part.getNumber(), List.copyOf(rows),
-          part.getState().toByteArray()));
+      return Optional.of(new LogPart(chunk.getBackup().toByteArray(), chunk.getNumber(), List.copyOf(rows),
+          chunk.getState().toByteArray()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
       return Optional.empty();
     }

@@ -84,20 +84,20 @@ public abstract class LogReads {
 
   /** The entries from {@code first} to {@code last}, which must exist, in order; payloads are read lazily. */
   public List<StoredEntry> withParts(long first, long last) {
-    return stored(first, last).stream().<StoredEntry>map(bytes -> new WithParts(this, EntryCodec.decode(bytes)))
+    return stored(first, last).stream().<StoredEntry>map(bytes -> new WithPayloads(this, EntryCodec.decode(bytes)))
         .toList();
   }
 
-  private record WithParts(LogReads log, Entry entry) implements StoredEntry {
+  private record WithPayloads(LogReads log, Entry entry) implements StoredEntry {
     @Override
-    public Optional<byte[]> stored(Part part) {
-      return log.payload(header().sequence(), part);
+    public Optional<byte[]> stored(Part type) {
+      return log.payload(header().sequence(), type);
     }
   }
 
   /** One stored payload; empty if it was removed or never existed. */
-  public Optional<byte[]> payload(long sequence, Part part) {
-    return Optional.ofNullable(rows.get(part == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, part)));
+  public Optional<byte[]> payload(long sequence, Part type) {
+    return Optional.ofNullable(rows.get(type == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, type)));
   }
 
   /** The Merkle tree over all entries of {@link #state()}; entry n is leaf n - 1. Usable while the log grows. */
@@ -112,8 +112,8 @@ public abstract class LogReads {
   }
 
   /** Whether a payload is still stored. */
-  public boolean holds(long sequence, Part part) {
-    return rows.has(part == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, part));
+  public boolean holds(long sequence, Part type) {
+    return rows.has(type == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, type));
   }
 
   public Optional<Secret> secret(int tenant, Blinded stream) {
@@ -123,13 +123,13 @@ public abstract class LogReads {
 
   /** A visitor of entries and their descriptors. */
   @FunctionalInterface
-  public interface Described {
+  public interface DescriptorVisitor {
     /** Visits one entry and its stored descriptor, which is null if it was removed. */
-    void see(Header header, byte @Nullable [] descriptor);
+    void visit(Header header, byte @Nullable [] descriptor);
   }
 
   /** Visits existing entries by ascending {@code sequences}. This blocks closing the store, so keep it short. */
-  public void described(long[] sequences, Described each) {
+  public void visitDescriptors(long[] sequences, DescriptorVisitor each) {
     rows.read(database -> {
       try (Walk entries = database.walk(Family.ENTRIES); Walk payloads = database.walk(Family.PAYLOADS)) {
         for (long sequence : sequences) {
@@ -137,7 +137,7 @@ public abstract class LogReads {
           if (entry == null) {
             throw new IllegalStateException("entry " + sequence + " is missing from the log");
           }
-          each.see(EntryCodec.header(entry), payloads.get(Keys.part(sequence, Part.DESCRIPTOR)));
+          each.visit(EntryCodec.header(entry), payloads.get(Keys.part(sequence, Part.DESCRIPTOR)));
         }
       }
       return true;
@@ -150,16 +150,16 @@ public abstract class LogReads {
   /**
    * Scans the heads in one partition of a tenant's secrets; partitions are about equal in size.
    *
-   * @param share from 0, below {@link #SHARES}
+   * @param partition from 0, below {@link #SHARES}
    * @param each receives {@link Secret#named}
    */
-  public void named(int tenant, int share, LongConsumer each) {
+  public void named(int tenant, int partition, LongConsumer each) {
     byte[] prefix = Keys.heads(tenant, Subject.SECRET);
     byte[] from = Arrays.copyOf(prefix, prefix.length + 1);
     // Blinded names are evenly spread.
-    from[prefix.length] = (byte) (share * 256 / SHARES);
+    from[prefix.length] = (byte) (partition * 256 / SHARES);
     rows.scan(Family.HEADS, prefix, from, (key, value) -> {
-      boolean inside = Byte.toUnsignedInt(key[prefix.length]) * SHARES / 256 == share;
+      boolean inside = Byte.toUnsignedInt(key[prefix.length]) * SHARES / 256 == partition;
       if (inside) {
         each.accept(Secret.named(value));
       }
@@ -173,7 +173,7 @@ public abstract class LogReads {
   }
 
   /** Scans the blinded names of all of a tenant's metadata records. */
-  public void notes(int tenant, Consumer<Blinded> each) {
+  public void forEachMetadataRecord(int tenant, Consumer<Blinded> each) {
     byte[] prefix = Keys.heads(tenant, Subject.NOTE);
     rows.scan(Family.HEADS, prefix, prefix, (key, _) -> {
       ByteBuffer name = ByteBuffer.wrap(key, prefix.length, Blinded.BYTES);
@@ -266,13 +266,13 @@ public abstract class LogReads {
 
   /** A visitor of the stored keys payloads, in entry order. */
   @FunctionalInterface
-  public interface KeyRow {
+  public interface KeyRowVisitor {
     /** Visits the keys payload of the entry at {@code sequence}; returns false to stop. */
-    boolean see(long sequence, byte[] stored);
+    boolean visit(long sequence, byte[] stored);
   }
 
   /** Scans a consistent snapshot of all stored keys payloads. */
-  public void keys(KeyRow each) {
-    rows.scan(Family.KEYS, new byte[0], new byte[0], (key, value) -> each.see(ByteBuffer.wrap(key).getLong(), value));
+  public void keys(KeyRowVisitor each) {
+    rows.scan(Family.KEYS, new byte[0], new byte[0], (key, value) -> each.visit(ByteBuffer.wrap(key).getLong(), value));
   }
 }

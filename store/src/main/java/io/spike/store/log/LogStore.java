@@ -62,12 +62,12 @@ public final class LogStore extends LogReads implements Replica {
   private TreeEdge edge = new TreeEdge();
   private NewRequests requests = new NewRequests(Long.MAX_VALUE);
   private final List<Follower> followers = new ArrayList<>();
-  private volatile @Nullable Consumer<ComparisonPoint> comparing;
+  private volatile @Nullable Consumer<ComparisonPoint> comparisonListener;
   /** Valid for the currently open database. */
   private volatile EntryTimes times = new EntryTimes();
   private volatile LogState state = LogState.EMPTY;
   /** The newest view whose rows may already be readable; it becomes {@link #state} once all of them are. */
-  private volatile LogState coming = LogState.EMPTY;
+  private volatile LogState pending = LogState.EMPTY;
   private volatile long removedBy = -1;
   private volatile Consumer<DamagedException> damage = _ -> {};
 
@@ -141,7 +141,7 @@ public final class LogStore extends LogReads implements Replica {
       LogState read = row == null ? LogState.EMPTY : LogState.decode(row);
       state = row == null || restoring ? read : StateLoader.withHeads(rows, read);
       requireKnownLevel(state);
-      coming = state;
+      pending = state;
       edge = new TreeEdge();
       requests = new NewRequests(state.sequence());
       removedBy = state.raft().index();
@@ -164,7 +164,7 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /** Adds a follower, which is notified after the earlier ones. Call before this process applies its first entry. */
-  public void follow(Follower next) {
+  public void addFollower(Follower next) {
     followers.add(next);
   }
 
@@ -173,7 +173,7 @@ public final class LogStore extends LogReads implements Replica {
    * process applies its first entry.
    */
   public void compareWith(Consumer<ComparisonPoint> next) {
-    comparing = next;
+    comparisonListener = next;
   }
 
   public LogState state() {
@@ -185,12 +185,12 @@ public final class LogStore extends LogReads implements Replica {
    * authorized against that view beforehand did not mix old permissions with new data.
    */
   public boolean hasPermissionsOf(LogState view) {
-    return coming.permissions() == view.permissions();
+    return pending.permissions() == view.permissions();
   }
 
   /** The same check for one tenant's permissions only. */
   public boolean hasPermissionsOf(LogState view, int tenant) {
-    return coming.authorization(tenant) == view.authorization(tenant);
+    return pending.authorization(tenant) == view.authorization(tenant);
   }
 
   /** Completes, on another thread, once the view holds {@code sequence}. */
@@ -255,7 +255,7 @@ public final class LogStore extends LogReads implements Replica {
     LogState next = applier.state().at(at);
     changes.stage(Change.put(Family.META, Keys.STATE, next.encode()));
     // Readers see the rows before the view, so from now on they must not trust the old view's permissions.
-    coming = next;
+    pending = next;
     byte[] reply = BatchFrame.reply(outcomes);
     if (next.cluster() == state.cluster() && next.tenants() == state.tenants()) {
       decided.accept(reply);
@@ -266,7 +266,7 @@ public final class LogStore extends LogReads implements Replica {
       removedBy = at.index();
     }
     // Before the view is published, so that the comparison point is known once this position is visible.
-    applier.comparison().ifPresent(mutation -> reached(next, mutation.scrub()));
+    applier.comparison().ifPresent(mutation -> notifyComparisonPoint(next, mutation.scrub()));
     state = next;
     waiters.reached(next.sequence());
     return reply;
@@ -286,9 +286,9 @@ public final class LogStore extends LogReads implements Replica {
   /** Continues a restored log in a new cluster epoch. */
   private void beginEpoch(RaftPosition at, long stamp, LogState restored, Blinded request) throws IOException {
     requireKnownLevel(restored);
-    rows.alone(() -> {
+    rows.withWriteLock(() -> {
       followers.forEach(Follower::replacing);
-      forget(restored.sequence());
+      resetCaches(restored.sequence());
       window.begin();
       Transaction changes = new Transaction(rows::get);
       Applier applier = new Applier(newest, restored, stamp, window, changes);
@@ -296,7 +296,7 @@ public final class LogStore extends LogReads implements Replica {
       LogState next = applier.state().at(at);
       changes.stage(BackupRestore.finished());
       changes.stage(Change.put(Family.META, Keys.STATE, next.encode()));
-      coming = next;
+      pending = next;
       write(changes);
       removedBy = at.index();
       state = next;
@@ -306,7 +306,7 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /** Clears the caches of the old rows. */
-  private void forget(long sequence) {
+  private void resetCaches(long sequence) {
     window = new Window(rows::scan);
     edge = new TreeEdge();
     requests = new NewRequests(sequence);
@@ -323,12 +323,12 @@ public final class LogStore extends LogReads implements Replica {
     return cluster == null ? 0 : cluster.removed();
   }
 
-  private void reached(LogState at, Optional<ScrubRange> scrub) {
-    Consumer<ComparisonPoint> told = comparing;
-    if (told == null) {
+  private void notifyComparisonPoint(LogState at, Optional<ScrubRange> scrub) {
+    Consumer<ComparisonPoint> listener = comparisonListener;
+    if (listener == null) {
       return;
     }
-    told.accept(new ComparisonPoint(at, scrub, scrub.filter(_ -> !rows.isFrozen()).map(_ -> freeze())));
+    listener.accept(new ComparisonPoint(at, scrub, scrub.filter(_ -> !rows.isFrozen()).map(_ -> freeze())));
   }
 
   /**
@@ -389,7 +389,7 @@ public final class LogStore extends LogReads implements Replica {
     FileTrees.settle(directory);
     FileTrees.copy(checkpoint, FileTrees.successor(directory), LogStore::isImmutable);
     watch.at(DiskStep.SUCCESSOR_READY);
-    rows.alone(() -> {
+    rows.withWriteLock(() -> {
       followers.forEach(Follower::replacing);
       rows.close();
       FileTrees.exchange(directory, () -> watch.at(DiskStep.MOVED_ASIDE));

@@ -38,19 +38,19 @@ record RestoreProgress(byte[] backup, long next, long entries) {
   }
 
   /** Whether this chunk was already accepted. */
-  static boolean has(@Nullable RestoreProgress now, LogPart part) {
-    return now != null && Arrays.equals(now.backup, part.backup()) && part.number() < now.next;
+  static boolean isAccepted(@Nullable RestoreProgress progress, LogPart chunk) {
+    return progress != null && Arrays.equals(progress.backup, chunk.backup()) && chunk.number() < progress.next;
   }
 
   /** Why the chunk is rejected; empty if it is the expected one. */
-  static Optional<Refusal> refusal(@Nullable RestoreProgress now, LogPart part) {
-    if (now == null) {
-      return part.number() == 0 ? Optional.empty() : Optional.of(new Refusal.NothingNew());
+  static Optional<Refusal> refusal(@Nullable RestoreProgress progress, LogPart chunk) {
+    if (progress == null) {
+      return chunk.number() == 0 ? Optional.empty() : Optional.of(new Refusal.NothingNew());
     }
-    if (!Arrays.equals(now.backup, part.backup())) {
+    if (!Arrays.equals(progress.backup, chunk.backup())) {
       return Optional.of(new Refusal.AlreadyInitialized());
     }
-    return part.number() == now.next ? Optional.empty() : Optional.of(new Refusal.NothingNew());
+    return chunk.number() == progress.next ? Optional.empty() : Optional.of(new Refusal.NothingNew());
   }
 
   /**
@@ -58,9 +58,9 @@ record RestoreProgress(byte[] backup, long next, long entries) {
    *
    * @return false if its entries do not continue the previous ones; {@code changes} must then be discarded
    */
-  static boolean stage(@Nullable RestoreProgress now, LogPart part, Transaction changes) {
-    long entries = now == null ? 0 : now.entries;
-    for (Change row : part.rows()) {
+  static boolean stage(@Nullable RestoreProgress progress, LogPart chunk, Transaction changes) {
+    long entries = progress == null ? 0 : progress.entries;
+    for (Change row : chunk.rows()) {
       if (row.family() == Family.META || row.family() == Family.MERKLE) {
         return false;
       }
@@ -74,8 +74,8 @@ record RestoreProgress(byte[] backup, long next, long entries) {
         TreeFill.nodes(changes, entries, TreeHash.leaf(stored)).forEach(changes::stage);
       }
     }
-    changes.stage(Change.put(Family.META, Keys.FILLING,
-        new RestoreProgress(part.backup(), part.number() + 1, entries).encode()));
+    changes.stage(Change.put(Family.META, Keys.RESTORE_PROGRESS,
+        new RestoreProgress(chunk.backup(), chunk.number() + 1, entries).encode()));
     return true;
   }
 

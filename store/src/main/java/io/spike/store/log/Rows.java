@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Rows {
 
   /** Seconds that a rewrite waits for an open snapshot before closing it. */
-  private static final long LONGEST_FREEZE = 120;
+  private static final long MAX_FREEZE_SECONDS = 120;
 
   private final Path directory;
   private final ReentrantReadWriteLock handle = new ReentrantReadWriteLock();
@@ -41,7 +41,7 @@ final class Rows {
   }
 
   /** Runs {@code work} with exclusive access. */
-  void alone(Work work) throws IOException {
+  void withWriteLock(Work work) throws IOException {
     handle.writeLock().lock();
     try {
       work.run();
@@ -122,18 +122,18 @@ final class Rows {
   }
 
   void write(List<Change> changes) throws IOException {
-    beside(() -> open().write(changes));
+    withReadLock(() -> open().write(changes));
   }
 
   void flush() throws IOException {
-    beside(() -> open().flush());
+    withReadLock(() -> open().flush());
   }
 
   void copyTo(Path copy) throws IOException {
-    beside(() -> open().copyTo(copy));
+    withReadLock(() -> open().copyTo(copy));
   }
 
-  private void beside(Work work) throws IOException {
+  private void withReadLock(Work work) throws IOException {
     handle.readLock().lock();
     try {
       work.run();
@@ -164,7 +164,7 @@ final class Rows {
 
   void dropRemoved() throws IOException {
     awaitNothingFrozen();
-    beside(() -> {
+    withReadLock(() -> {
       open().compact(Family.PAYLOADS);
       open().compact(Family.KEYS);
     });
@@ -176,9 +176,9 @@ final class Rows {
       return;
     }
     try {
-      held.closed().get(LONGEST_FREEZE, TimeUnit.SECONDS);
+      held.closed().get(MAX_FREEZE_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException | ExecutionException _) {
-      alone(held::release);
+      withWriteLock(held::release);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while rewriting store " + directory, e);

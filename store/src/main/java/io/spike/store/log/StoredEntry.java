@@ -12,7 +12,7 @@ public interface StoredEntry {
   Entry entry();
 
   /** One stored payload; empty if the entry never had it or it was removed. */
-  Optional<byte[]> stored(Part part);
+  Optional<byte[]> stored(Part type);
 
   default Header header() {
     return entry().header();

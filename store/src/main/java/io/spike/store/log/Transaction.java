@@ -19,26 +19,26 @@ final class Transaction {
 
   private static final Comparator<Change> BY_KEY = (a, b) -> Arrays.compareUnsigned(a.key(), b.key());
 
-  private final BiFunction<Family, byte[], byte @Nullable []> below;
+  private final BiFunction<Family, byte[], byte @Nullable []> base;
   private final Window.Scan rows;
   private final Map<Family, Map<ByteBuffer, Change>> staged = new EnumMap<>(Family.class);
 
   /** For point reads only. */
-  Transaction(BiFunction<Family, byte[], byte @Nullable []> below) {
-    this(below, (_, _, _, _) -> {
+  Transaction(BiFunction<Family, byte[], byte @Nullable []> base) {
+    this(base, (_, _, _, _) -> {
       throw new IllegalStateException("these rows do not support iteration");
     });
   }
 
   /** For whole batches; {@code rows} scans the rows as they were before the transaction. */
-  Transaction(BiFunction<Family, byte[], byte @Nullable []> below, Window.Scan rows) {
-    this.below = below;
+  Transaction(BiFunction<Family, byte[], byte @Nullable []> base, Window.Scan rows) {
+    this.base = base;
     this.rows = rows;
   }
 
   byte @Nullable [] get(Family family, byte[] key) {
     Change change = staged.getOrDefault(family, Map.of()).get(ByteBuffer.wrap(key));
-    return change == null ? below.apply(family, key) : change.value();
+    return change == null ? base.apply(family, key) : change.value();
   }
 
   /** Scans all heads, grouped by tenant, except that staged heads come last. */
@@ -63,8 +63,8 @@ final class Transaction {
   }
 
   /** Merges in everything that a nested transaction staged. */
-  void merge(Transaction above) {
-    above.staged.values().forEach(changes -> changes.values().forEach(this::stage));
+  void merge(Transaction nested) {
+    nested.staged.values().forEach(changes -> changes.values().forEach(this::stage));
   }
 
   /** Sorted by family and key, which memtables insert faster. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class UseLimits {
 
   /** Allowance in bytes for the message that wraps a value. */
-  private static final int AROUND = 8;
+  private static final int FRAMING = 8;
 
   private UseLimits() {}
 
@@ -23,17 +23,17 @@ public final class UseLimits {
    *
    * @param scope scope number; 0 for the whole tenant
    * @param limits its limits
-   * @param use its current usage
+   * @param usage its current usage
    * @param change the requested change
    * @param value size of the new secret value, padding included; 0 for none
    */
-  public static @Nullable Refusal refusal(int scope, TenantSettings limits, Use use, Use change, int value) {
+  public static @Nullable Refusal refusal(int scope, TenantSettings limits, Use usage, Use change, int value) {
     long max = limits.get(TenantSetting.MAX_VALUE_BYTES);
-    if (max != 0 && max <= Integer.MAX_VALUE / 2 && value > Payload.sizeOf((int) max + AROUND)) {
+    if (max != 0 && max <= Integer.MAX_VALUE / 2 && value > Payload.sizeOf((int) max + FRAMING)) {
       return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), max, value);
     }
     for (TenantSetting limit : limits.values().keySet()) {
-      long used = of(use, limit);
+      long used = of(usage, limit);
       if (of(change, limit) > 0 && used + of(change, limit) > limits.get(limit)) {
         return new Refusal.LimitReached(scope, limit.code(), limits.get(limit), used);
       }
@@ -41,12 +41,12 @@ public final class UseLimits {
     return null;
   }
 
-  private static long of(Use use, TenantSetting limit) {
+  private static long of(Use usage, TenantSetting limit) {
     return switch (limit) {
-      case MAX_SECRETS -> use.secrets();
-      case MAX_VERSIONS -> use.versions();
-      case MAX_BYTES -> use.bytes();
-      case MAX_POLICIES -> use.policies();
+      case MAX_SECRETS -> usage.secrets();
+      case MAX_VERSIONS -> usage.versions();
+      case MAX_BYTES -> usage.bytes();
+      case MAX_POLICIES -> usage.policies();
       case SUSPENDED, SEALED, CLOSED_TO_OPERATOR, GRANTED_UNTIL, MAX_VALUE_BYTES, MAX_REQUESTS, RECORDING -> 0;
     };
   }

@@ -16,15 +16,15 @@ public final class ActivePolicies {
   /** SPIKE's limit on the length of a secret path. */
   private static final int MAX_PATH = 500;
   /** Size of the decision cache, shared by all tenants; a power of two. */
-  private static final int REMEMBERED = 1 << 14;
+  private static final int CACHE_SIZE = 1 << 14;
 
   private final Map<Integer, PolicySet> sets = new ConcurrentHashMap<>();
-  private final AtomicReferenceArray<Decided> remembered = new AtomicReferenceArray<>(REMEMBERED);
+  private final AtomicReferenceArray<CachedDecision> cache = new AtomicReferenceArray<>(CACHE_SIZE);
 
-  private record Decided(Object by, String caller, String path, Permission wanted, Optional<ActivePolicy> outcome) {
+  private record CachedDecision(Object by, String caller, String path, Permission permission, Optional<ActivePolicy> outcome) {
 
-    private boolean answers(PolicySet set, String who, String where, Permission what) {
-      return by == set.identity() && wanted == what && caller.equals(who) && path.equals(where);
+    private boolean matches(PolicySet set, String otherCaller, String otherPath, Permission otherPermission) {
+      return by == set.identity() && permission == otherPermission && caller.equals(otherCaller) && path.equals(otherPath);
     }
   }
 
@@ -46,26 +46,26 @@ public final class ActivePolicies {
    * @param path SPIKE path as the caller sent it
    * @param tenant the path's tenant
    */
-  public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission wanted) {
+  public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission permission) {
     if (path.length() > MAX_PATH) {
       return Optional.empty();
     }
-    Optional<ActivePolicy> system = decide(SYSTEM, caller, path, wanted);
-    return system.isPresent() || tenant == SYSTEM ? system : decide(tenant, caller, path, wanted);
+    Optional<ActivePolicy> system = decide(SYSTEM, caller, path, permission);
+    return system.isPresent() || tenant == SYSTEM ? system : decide(tenant, caller, path, permission);
   }
 
-  private Optional<ActivePolicy> decide(int tenant, String caller, String path, Permission wanted) {
+  private Optional<ActivePolicy> decide(int tenant, String caller, String path, Permission permission) {
     PolicySet set = sets.get(tenant);
     if (set == null) {
       return Optional.empty();
     }
-    int slot = (31 * (31 * caller.hashCode() + path.hashCode()) + wanted.code()) * 0x9E3779B1 >>> 18;
-    Decided before = remembered.get(slot);
-    if (before != null && before.answers(set, caller, path, wanted)) {
+    int slot = (31 * (31 * caller.hashCode() + path.hashCode()) + permission.code()) * 0x9E3779B1 >>> 18;
+    CachedDecision before = cache.get(slot);
+    if (before != null && before.matches(set, caller, path, permission)) {
       return before.outcome;
     }
-    Optional<ActivePolicy> outcome = set.allowing(caller, path, wanted);
-    remembered.set(slot, new Decided(set.identity(), caller, path, wanted, outcome));
+    Optional<ActivePolicy> outcome = set.allowing(caller, path, permission);
+    cache.set(slot, new CachedDecision(set.identity(), caller, path, permission, outcome));
     return outcome;
   }
 }

@@ -88,8 +88,8 @@ public final class ActivePolicy {
   }
 
   /** Whether it grants this permission, ignoring caller and path. */
-  boolean permits(Permission wanted) {
-    return permissions.contains(wanted);
+  boolean permits(Permission permission) {
+    return permissions.contains(permission);
   }
 
   /**
@@ -110,14 +110,14 @@ public final class ActivePolicy {
    * @param full the SPIKE path prefix
    * @param inner the prefix relative to the policy's tenant
    */
-  boolean isAboutAny(String caller, String full, String inner) {
-    return spiffeId.matches(caller) && path.matchesBehind(text.form() == PatternForm.FULL ? full : inner);
+  boolean matchesPrefix(String caller, String full, String inner) {
+    return spiffeId.matches(caller) && path.matchesAnyWithPrefix(text.form() == PatternForm.FULL ? full : inner);
   }
 
   /** The single reason why it does not allow this; empty if there is none or more than one. */
-  Optional<Explanation.Missing> missing(String caller, String full, String inner, Permission wanted) {
+  Optional<Explanation.Missing> missing(String caller, String full, String inner, Permission permission) {
     EnumSet<Explanation.Missing> missing = EnumSet.noneOf(Explanation.Missing.class);
-    if (!permits(wanted)) {
+    if (!permits(permission)) {
       missing.add(Explanation.Missing.PERMISSION);
     }
     if (!spiffeId.matches(caller)) {

@@ -10,11 +10,11 @@ import java.util.Optional;
  * Explains why policies allow or deny a request.
  *
  * @param allowing the allowing policy, the same one that the decision names
- * @param near if none allows it, the policies that miss by one condition, closest first; at most {@link #MAX_NEAR}
+ * @param near if none allows it, the policies that miss by one condition, closest first; at most {@link #MAX_NEAR_MISSES}
  */
 public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
 
-  public static final int MAX_NEAR = 20;
+  public static final int MAX_NEAR_MISSES = 20;
 
   /** The single condition that a policy fails. */
   public enum Missing {
@@ -48,16 +48,16 @@ public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
    * @param caller SPIFFE ID
    * @param path SPIKE path
    */
-  public static Explanation of(Collection<PolicySet> sets, String caller, String path, Permission wanted) {
+  public static Explanation of(Collection<PolicySet> sets, String caller, String path, Permission permission) {
     List<Near> near = new ArrayList<>();
     for (PolicySet set : sets) {
-      Optional<ActivePolicy> allowing = set.allowing(caller, path, wanted);
+      Optional<ActivePolicy> allowing = set.allowing(caller, path, permission);
       if (allowing.isPresent()) {
         return new Explanation(allowing, List.of());
       }
-      near.addAll(set.near(caller, path, wanted));
+      near.addAll(set.nearMisses(caller, path, permission));
     }
     return new Explanation(Optional.empty(),
-        near.stream().sorted(Comparator.comparing(Near::missing)).limit(MAX_NEAR).toList());
+        near.stream().sorted(Comparator.comparing(Near::missing)).limit(MAX_NEAR_MISSES).toList());
   }
 }

@@ -46,34 +46,34 @@ public sealed interface PatternReach {
   String TENANTS = "tenants/";
 
   /** The search state: everything that determines how a text can continue. */
-  record Reached(BitSet states, boolean found, int place) {}
+  record Reached(BitSet states, boolean found, int position) {}
 
   /** A text and the state that it leads to. */
-  record Tried(String text, Reached reached) {}
+  record Candidate(String text, Reached reached) {}
 
   /** Breadth-first, so the shortest text is found first. */
   private static PatternReach search(PatternSteps steps, String root, PatternForm form) {
-    Deque<Tried> open = new ArrayDeque<>();
+    Deque<Candidate> open = new ArrayDeque<>();
     Set<Reached> known = new HashSet<>();
     BitSet begin = steps.begin();
-    open.add(new Tried("", new Reached(begin, steps.isFound(begin, true), 0)));
+    open.add(new Candidate("", new Reached(begin, steps.isMatch(begin, true), 0)));
     long work = 0;
     while (!open.isEmpty()) {
-      Tried tried = open.remove();
+      Candidate candidate = open.remove();
       for (int character : steps.representatives()) {
-        String text = tried.text + steps.character(character);
+        String text = candidate.text + steps.character(character);
         if (text.startsWith(root)) {
           continue;
         }
         work += steps.size();
-        BitSet states = steps.next(tried.reached.states, character);
-        boolean found = tried.reached.found || steps.isFound(states, true);
-        if ((found || steps.isFound(states, false)) && isPath(text, form)) {
+        BitSet states = steps.next(candidate.reached.states, character);
+        boolean found = candidate.reached.found || steps.isMatch(states, true);
+        if ((found || steps.isMatch(states, false)) && isPath(text, form)) {
           return new Outside(text);
         }
-        Reached reached = new Reached(found ? new BitSet() : states, found, place(text, root, form));
-        if (reached.place != NOWHERE && known.add(reached)) {
-          open.add(new Tried(text, reached));
+        Reached reached = new Reached(found ? new BitSet() : states, found, position(text, root, form));
+        if (reached.position != NOWHERE && known.add(reached)) {
+          open.add(new Candidate(text, reached));
         }
       }
       if (work > MAX_WORK) {
@@ -95,7 +95,7 @@ public sealed interface PatternReach {
   int NOWHERE = -1;
 
   /** Equal for texts that can be extended in the same ways, to valid paths and to {@code root}. */
-  private static int place(String text, String root, PatternForm form) {
+  private static int position(String text, String root, PatternForm form) {
     int elsewhere = root.length();
     if (root.startsWith(text)) {
       return text.length();

@@ -151,12 +151,12 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
       literal.setLength(0);
     }
 
-    private void repeated(long least, long most) {
-      if (groups.isEmpty() && !literal.isEmpty() && least == 0) {
+    private void repeated(long min, long max) {
+      if (groups.isEmpty() && !literal.isEmpty() && min == 0) {
         literal.setLength(literal.offsetByCodePoints(literal.length(), -1));
       }
       endLiteral();
-      group.repeat(most);
+      group.repeat(max);
     }
 
     /** A repeat such as {@code {2,5}}, or else a literal brace. */
@@ -171,9 +171,9 @@ record PatternShape(int nesting, long repeats, long atoms, String prefix, String
         return;
       }
       at = end + 1;
-      long least = Long.parseLong(first);
-      long most = second.isEmpty() ? least + 1 : Long.parseLong(second);
-      repeated(least, Math.max(1, most));
+      long min = Long.parseLong(first);
+      long max = second.isEmpty() ? min + 1 : Long.parseLong(second);
+      repeated(min, Math.max(1, max));
     }
 
     private static boolean isCount(String text) {

@@ -24,9 +24,9 @@ final class PatternSteps {
   private static final String BEYOND = "\u00e9\u017f\u212a";
 
   /** What a state does. */
-  private enum Does {
+  private enum Op {
     /** Consumes a character. */
-    TAKE,
+    CONSUME,
     /** Branches in two. */
     SPLIT,
     /** Continues only at the start of the text. */
@@ -34,11 +34,11 @@ final class PatternSteps {
     /** Continues only at the end of the text. */
     END,
     /** Accepts. */
-    FOUND
+    ACCEPT
   }
 
-  /** @param taken the characters that {@link Does#TAKE} consumes, as bits over {@link #characters} */
-  private record Step(Does does, int next, int other, BitSet taken) {}
+  /** @param accepted the characters that {@link Op#CONSUME} consumes, as bits over {@link #characters} */
+  private record Step(Op op, int next, int other, BitSet accepted) {}
 
   /** The message is a clause that names the unsupported construct. */
   static final class UnsupportedPatternException extends Exception {
@@ -57,26 +57,26 @@ final class PatternSteps {
   private final int[] representatives;
   private final int start;
 
-  /** @param apart characters that the caller needs to distinguish */
-  PatternSteps(String pattern, String apart) throws UnsupportedPatternException {
+  /** @param distinct characters that the caller needs to distinguish */
+  PatternSteps(String pattern, String distinct) throws UnsupportedPatternException {
     PatternTree tree = PatternTree.of(pattern);
     characters = IntStream.concat(IntStream.concat(FIRST.codePoints(), IntStream.rangeClosed(' ', LAST_ASCII)),
-        IntStream.concat(IntStream.concat(BEYOND.codePoints(), apart.codePoints()),
+        IntStream.concat(IntStream.concat(BEYOND.codePoints(), distinct.codePoints()),
             pattern.codePoints().filter(c -> c > LAST_ASCII).flatMap(c -> IntStream.of(c, c - 1, c + 1))))
         .filter(c -> Character.isValidCodePoint(c) && (c < Character.MIN_SURROGATE || c > Character.MAX_SURROGATE))
         .distinct().toArray();
-    start = add(tree, add(new Step(Does.FOUND, 0, 0, NOTHING)));
-    representatives = representatives(apart);
+    start = add(tree, add(new Step(Op.ACCEPT, 0, 0, NOTHING)));
+    representatives = representatives(distinct);
   }
 
-  /** The first character of each class that neither the pattern nor {@code apart} distinguishes. */
-  private int[] representatives(String apart) {
+  /** The first character of each class that neither the pattern nor {@code distinct} distinguishes. */
+  private int[] representatives(String distinct) {
     Map<String, Integer> kinds = new TreeMap<>();
     for (int i = 0; i < characters.length; i++) {
       int at = i;
       StringBuilder kind = new StringBuilder();
-      atoms.values().forEach(taken -> kind.append(taken.get(at) ? '1' : '0'));
-      kinds.putIfAbsent(kind + (apart.indexOf(characters[i]) < 0 ? "" : Character.toString(characters[i])), i);
+      atoms.values().forEach(accepted -> kind.append(accepted.get(at) ? '1' : '0'));
+      kinds.putIfAbsent(kind + (distinct.indexOf(characters[i]) < 0 ? "" : Character.toString(characters[i])), i);
     }
     return kinds.values().stream().mapToInt(i -> i).sorted().toArray();
   }
@@ -89,8 +89,8 @@ final class PatternSteps {
   /** Adds the states for {@code tree} followed by {@code next}, and returns the start state. */
   private int add(PatternTree tree, int next) throws UnsupportedPatternException {
     return switch (tree) {
-      case PatternTree.One(String atom) -> add(new Step(Does.TAKE, next, 0, atoms.computeIfAbsent(atom, this::taken)));
-      case PatternTree.Edge(boolean end) -> add(new Step(end ? Does.END : Does.BEGIN, next, 0, NOTHING));
+      case PatternTree.One(String atom) -> add(new Step(Op.CONSUME, next, 0, atoms.computeIfAbsent(atom, this::accepted)));
+      case PatternTree.Edge(boolean end) -> add(new Step(end ? Op.END : Op.BEGIN, next, 0, NOTHING));
       case PatternTree.All(List<PatternTree> parts) -> {
         int first = next;
         for (PatternTree part : parts.reversed()) {
@@ -98,10 +98,10 @@ final class PatternSteps {
         }
         yield first;
       }
-      case PatternTree.Any(List<PatternTree> ways) -> {
-        int first = add(ways.getFirst(), next);
-        for (PatternTree way : ways.subList(1, ways.size())) {
-          first = split(first, add(way, next));
+      case PatternTree.Any(List<PatternTree> alternatives) -> {
+        int first = add(alternatives.getFirst(), next);
+        for (PatternTree alternative : alternatives.subList(1, alternatives.size())) {
+          first = split(first, add(alternative, next));
         }
         yield first;
       }
@@ -112,29 +112,29 @@ final class PatternSteps {
 
   private int add(PatternTree.Repeated repeated, int next) throws UnsupportedPatternException {
     int first = next;
-    if (repeated.max() == PatternTree.ENDLESS) {
+    if (repeated.max() == PatternTree.UNBOUNDED) {
       first = split(next, next);
-      steps.set(first, new Step(Does.SPLIT, add(repeated.part(), first), next, NOTHING));
+      steps.set(first, new Step(Op.SPLIT, add(repeated.part(), first), next, NOTHING));
     }
-    for (int i = repeated.least(); i < repeated.max(); i++) {
+    for (int i = repeated.min(); i < repeated.max(); i++) {
       first = split(add(repeated.part(), first), next);
     }
-    for (int i = 0; i < repeated.least(); i++) {
+    for (int i = 0; i < repeated.min(); i++) {
       first = add(repeated.part(), first);
     }
     return first;
   }
 
   private int split(int one, int other) {
-    return add(new Step(Does.SPLIT, one, other, NOTHING));
+    return add(new Step(Op.SPLIT, one, other, NOTHING));
   }
 
-  private BitSet taken(String atom) {
+  private BitSet accepted(String atom) {
     Pattern one = Pattern.compile(atom);
-    BitSet taken = new BitSet();
+    BitSet accepted = new BitSet();
     IntStream.range(0, characters.length).filter(i -> one.matches(Character.toString(characters[i])))
-        .forEach(taken::set);
-    return taken;
+        .forEach(accepted::set);
+    return accepted;
   }
 
   /** The numbers of the representative characters. */
@@ -154,7 +154,7 @@ final class PatternSteps {
 
   /** The states before the first character. */
   BitSet begin() {
-    return reached(new BitSet(), true, false);
+    return closure(new BitSet(), true, false);
   }
 
   /** The states after one more character. */
@@ -162,21 +162,21 @@ final class PatternSteps {
     BitSet next = new BitSet();
     for (int i = states.nextSetBit(0); i >= 0; i = states.nextSetBit(i + 1)) {
       Step step = steps.get(i);
-      if (step.does == Does.TAKE && step.taken.get(character)) {
+      if (step.op == Op.CONSUME && step.accepted.get(character)) {
         next.set(step.next);
       }
     }
-    return reached(next, false, false);
+    return closure(next, false, false);
   }
 
   /**
-   * Whether the pattern matches the text that led to these states, assuming that it ends here or, with {@code goesOn},
+   * Whether the pattern matches the text that led to these states, assuming that it ends here or, with {@code continues},
    * continues.
    */
-  boolean isFound(BitSet states, boolean goesOn) {
-    BitSet all = goesOn ? states : reached(states, false, true);
+  boolean isMatch(BitSet states, boolean continues) {
+    BitSet all = continues ? states : closure(states, false, true);
     for (int i = all.nextSetBit(0); i >= 0; i = all.nextSetBit(i + 1)) {
-      if (steps.get(i).does == Does.FOUND) {
+      if (steps.get(i).op == Op.ACCEPT) {
         return true;
       }
     }
@@ -184,10 +184,10 @@ final class PatternSteps {
   }
 
   /** Whether the pattern matches any text that begins with {@code text}, whose characters must be distinguished. */
-  boolean isFoundBehind(String text) {
+  boolean matchesAnyWithPrefix(String text) {
     BitSet states = begin();
     for (int c : text.codePoints().toArray()) {
-      if (isFound(states, true)) {
+      if (isMatch(states, true)) {
         return true;
       }
       int number = 0;
@@ -197,7 +197,7 @@ final class PatternSteps {
       states = next(states, number);
     }
     BitSet all = new BitSet();
-    while (!states.isEmpty() && !isFound(states, false)) {
+    while (!states.isEmpty() && !isMatch(states, false)) {
       all.or(states);
       BitSet further = new BitSet();
       for (int character : representatives) {
@@ -210,7 +210,7 @@ final class PatternSteps {
   }
 
   /** The epsilon closure of these states and the start state, which is included because patterns are unanchored. */
-  private BitSet reached(BitSet from, boolean atBegin, boolean atEnd) {
+  private BitSet closure(BitSet from, boolean atBegin, boolean atEnd) {
     BitSet all = new BitSet(steps.size());
     Deque<Integer> open = new ArrayDeque<>();
     from.stream().forEach(open::push);
@@ -222,7 +222,7 @@ final class PatternSteps {
       }
       all.set(state);
       Step step = steps.get(state);
-      switch (step.does) {
+      switch (step.op) {
         case SPLIT -> {
           open.push(step.next);
           open.push(step.other);
@@ -237,7 +237,7 @@ final class PatternSteps {
             open.push(step.next);
           }
         }
-        case TAKE, FOUND -> {
+        case CONSUME, ACCEPT -> {
         }
       }
     }

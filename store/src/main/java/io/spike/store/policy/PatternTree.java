@@ -15,10 +15,10 @@ sealed interface PatternTree {
   record All(List<PatternTree> parts) implements PatternTree {}
 
   /** Alternation. */
-  record Any(List<PatternTree> ways) implements PatternTree {}
+  record Any(List<PatternTree> alternatives) implements PatternTree {}
 
-  /** Repetition; {@code max} is {@link #ENDLESS} if unbounded. */
-  record Repeated(PatternTree part, int least, int max) implements PatternTree {}
+  /** Repetition; {@code max} is {@link #UNBOUNDED} if unbounded. */
+  record Repeated(PatternTree part, int min, int max) implements PatternTree {}
 
   /** The start or end anchor. */
   record Edge(boolean end) implements PatternTree {}
@@ -27,11 +27,11 @@ sealed interface PatternTree {
   record Unsupported(String why) implements PatternTree {}
 
   /** No upper bound on repeats. */
-  int ENDLESS = -1;
+  int UNBOUNDED = -1;
 
   /** Parses {@code pattern}, which must compile. */
   static PatternTree of(String pattern) {
-    return new Scan(pattern).ways();
+    return new Scan(pattern).alternatives();
   }
 
   /** Whether every alternative begins, or with {@code atEnd} ends, with an element that passes the test. */
@@ -39,8 +39,8 @@ sealed interface PatternTree {
     return test.test(this) || switch (this) {
       case All(List<PatternTree> parts) ->
         !parts.isEmpty() && (atEnd ? parts.getLast() : parts.getFirst()).isBoundedBy(atEnd, test);
-      case Any(List<PatternTree> ways) -> ways.stream().allMatch(way -> way.isBoundedBy(atEnd, test));
-      case Repeated(PatternTree part, int least, int _) -> least > 0 && part.isBoundedBy(atEnd, test);
+      case Any(List<PatternTree> alternatives) -> alternatives.stream().allMatch(alternative -> alternative.isBoundedBy(atEnd, test));
+      case Repeated(PatternTree part, int min, int _) -> min > 0 && part.isBoundedBy(atEnd, test);
       case One _,Edge _,Unsupported _ -> false;
     };
   }
@@ -65,20 +65,20 @@ sealed interface PatternTree {
     }
 
     /** Parses up to the end of the group or pattern. */
-    private PatternTree ways() {
-      List<PatternTree> ways = new ArrayList<>();
+    private PatternTree alternatives() {
+      List<PatternTree> alternatives = new ArrayList<>();
       List<PatternTree> parts = new ArrayList<>();
       while (at < pattern.length() && pattern.charAt(at) != ')') {
         if (pattern.charAt(at) == '|') {
           at++;
-          ways.add(new All(List.copyOf(parts)));
+          alternatives.add(new All(List.copyOf(parts)));
           parts.clear();
         } else {
           part(parts);
         }
       }
-      ways.add(new All(List.copyOf(parts)));
-      return ways.size() == 1 ? ways.getFirst() : new Any(ways);
+      alternatives.add(new All(List.copyOf(parts)));
+      return alternatives.size() == 1 ? alternatives.getFirst() : new Any(alternatives);
     }
 
     private void part(List<PatternTree> parts) {
@@ -92,8 +92,8 @@ sealed interface PatternTree {
         case '(' -> group(parts);
         case '[' -> parts.add(characterClass());
         case '\\' -> escape(parts);
-        case '*' -> repeat(parts, 0, ENDLESS);
-        case '+' -> repeat(parts, 1, ENDLESS);
+        case '*' -> repeat(parts, 0, UNBOUNDED);
+        case '+' -> repeat(parts, 1, UNBOUNDED);
         case '?' -> repeat(parts, 0, 1);
         case '{' -> counted(parts);
         default -> parts.add(one(Character.charCount(pattern.codePointAt(at))));
@@ -119,7 +119,7 @@ sealed interface PatternTree {
       if (pattern.startsWith("?", at) && flags()) {
         return;
       }
-      parts.add(ways());
+      parts.add(alternatives());
       at++;
       ignoresCase = outside;
     }
@@ -205,8 +205,8 @@ sealed interface PatternTree {
         return;
       }
       at = end;
-      int least = Integer.parseInt(counts[0]);
-      repeat(parts, least, counts.length == 1 ? least : counts[1].isEmpty() ? ENDLESS : Integer.parseInt(counts[1]));
+      int min = Integer.parseInt(counts[0]);
+      repeat(parts, min, counts.length == 1 ? min : counts[1].isEmpty() ? UNBOUNDED : Integer.parseInt(counts[1]));
     }
 
     private static boolean isCount(String text) {
@@ -214,12 +214,12 @@ sealed interface PatternTree {
       return text.matches("0|[1-9][0-9]{0,3}");
     }
 
-    private void repeat(List<PatternTree> parts, int least, int max) {
+    private void repeat(List<PatternTree> parts, int min, int max) {
       at++;
       if (pattern.startsWith("?", at)) {
         at++;
       }
-      parts.add(new Repeated(parts.removeLast(), least, max));
+      parts.add(new Repeated(parts.removeLast(), min, max));
     }
   }
 }

@@ -20,7 +20,7 @@ public record Policy(long current, long highest, long text, long created, long u
 
   private static final int FORMAT = 1;
 
-  public boolean inForce() {
+  public boolean isActive() {
     return current != 0;
   }
 
@@ -32,7 +32,7 @@ public record Policy(long current, long highest, long text, long created, long u
   public static Policy evolve(@Nullable Policy policy, Header header, PolicyEvent event) {
     return switch (event) {
       case PolicyEvent.PolicyWritten _ -> new Policy(header.version(), header.version(), header.sequence(),
-          policy != null && policy.inForce() ? policy.created : header.logTime(), header.logTime(),
+          policy != null && policy.isActive() ? policy.created : header.logTime(), header.logTime(),
           policy == null ? header.sequence() : policy.named, header.sequence());
       case PolicyEvent.PolicyDeleted _ -> {
         if (policy == null) {

@@ -33,7 +33,7 @@ final class PolicyDecider {
 
   /** Rejected if the policy is not active. */
   private static Decision delete(@Nullable Policy policy, PolicyCommand.DeletePolicy command) {
-    if (policy == null || !policy.inForce()) {
+    if (policy == null || !policy.isActive()) {
       return Decision.refuse(new Refusal.PolicyUnknown());
     }
     return isAnother(command.expectedVersion(), policy.current())

@@ -46,8 +46,8 @@ public sealed interface PolicyEvent extends Event {
   }
 
   @Override
-  default Use uses(int brought, byte @Nullable [] head, LongUnaryOperator valueBytes) {
-    boolean before = head != null && Policy.decode(head).inForce();
+  default Use uses(int addedBytes, byte @Nullable [] head, LongUnaryOperator valueBytes) {
+    boolean before = head != null && Policy.decode(head).isActive();
     boolean after = this instanceof PolicyWritten;
     return new Use(0, 0, 0, (after ? 1 : 0) - (before ? 1 : 0));
   }

@@ -50,13 +50,13 @@ public final class PolicyLint {
   /**
    * Checks some policies of one tenant.
    *
-   * @param these the policies to check
+   * @param policies the policies to check
    * @param all all active policies of that tenant, including these
    * @param used whether a policy matches any existing secret; may return true if unknown
    */
-  public static List<Finding> of(Collection<ActivePolicy> these, PolicySet all, Predicate<ActivePolicy> used) {
+  public static List<Finding> of(Collection<ActivePolicy> policies, PolicySet all, Predicate<ActivePolicy> used) {
     List<Finding> findings = new ArrayList<>();
-    for (ActivePolicy policy : these) {
+    for (ActivePolicy policy : policies) {
       String id = policy.text().spiffeIdPattern();
       String path = policy.text().pathPattern();
       unanchored("spiffeidPattern", id)
@@ -106,15 +106,15 @@ public final class PolicyLint {
   /** Whether each alternative has an anchor there, or says with {@code .*} that any text is intended. */
   private static boolean isDelimited(PatternTree tree, boolean atEnd) {
     return tree.isBoundedBy(atEnd, element -> element.equals(new PatternTree.Edge(atEnd))
-        || (element instanceof PatternTree.Repeated(PatternTree part, int least, int max) && isDot(part) && least == 0
-            && max == PatternTree.ENDLESS));
+        || (element instanceof PatternTree.Repeated(PatternTree part, int min, int max) && isDot(part) && min == 0
+            && max == PatternTree.UNBOUNDED));
   }
 
   /** Whether a dot is neither escaped nor repeated. */
   private static boolean hasBareDot(PatternTree tree) {
     return switch (tree) {
       case PatternTree.All(List<PatternTree> parts) -> parts.stream().anyMatch(PolicyLint::hasBareDot);
-      case PatternTree.Any(List<PatternTree> ways) -> ways.stream().anyMatch(PolicyLint::hasBareDot);
+      case PatternTree.Any(List<PatternTree> alternatives) -> alternatives.stream().anyMatch(PolicyLint::hasBareDot);
       case PatternTree.Repeated repeated -> !isDot(repeated.part()) && hasBareDot(repeated.part());
       default -> isDot(tree);
     };

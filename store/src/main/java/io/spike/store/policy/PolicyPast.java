@@ -22,7 +22,7 @@ public record PolicyPast(long text, long created) {
       return Optional.empty();
     }
     if (head.last() <= sequence) {
-      return head.inForce() ? Optional.of(new PolicyPast(head.text(), head.created())) : Optional.empty();
+      return head.isActive() ? Optional.of(new PolicyPast(head.text(), head.created())) : Optional.empty();
     }
     Entry newest = log.apply(head.last());
     while (newest.header().sequence() > sequence) {

@@ -86,7 +86,7 @@ public final class PolicyPattern {
   }
 
   /** Whether it matches any text that begins with {@code start}; true if undecidable. */
-  boolean matchesBehind(String start) {
+  boolean matchesAnyWithPrefix(String start) {
     if (shape.prefix().startsWith(start)) {
       return true;
     }
@@ -94,7 +94,7 @@ public final class PolicyPattern {
       return false;
     }
     try {
-      return new PatternSteps(text, start).isFoundBehind(start);
+      return new PatternSteps(text, start).matchesAnyWithPrefix(start);
     } catch (PatternSteps.UnsupportedPatternException _) {
       return true;
     }

@@ -77,13 +77,13 @@ public final class PolicySet {
    * @param caller SPIFFE ID
    * @param path SPIKE path; for a tenant's set, a path in that tenant
    */
-  public Optional<ActivePolicy> allowing(String caller, String path, Permission wanted) {
+  public Optional<ActivePolicy> allowing(String caller, String path, Permission permission) {
     if (byName.isEmpty() || !path.startsWith(root)) {
       return Optional.empty();
     }
     String inner = path.substring(root.length());
     for (ActivePolicy policy : index().candidates(caller, path)) {
-      if (policy.permits(wanted) && policy.isAbout(caller, path, inner)) {
+      if (policy.permits(permission) && policy.isAbout(caller, path, inner)) {
         return Optional.of(policy);
       }
     }
@@ -91,25 +91,25 @@ public final class PolicySet {
   }
 
   /**
-   * Whether any policy grants the permission at or below {@code place}, a secret or folder path. Also true if that is
+   * Whether any policy grants the permission at or below {@code location}, a secret or folder path. Also true if that is
    * undecidable.
    *
-   * @param place empty for everywhere
+   * @param location empty for everywhere
    */
-  public boolean allowsWithin(String caller, String place, Permission wanted) {
+  public boolean allowsWithin(String caller, String location, Permission permission) {
     if (byName.isEmpty()) {
       return false;
     }
-    if (allowing(caller, place, wanted).isPresent()) {
+    if (allowing(caller, location, permission).isPresent()) {
       return true;
     }
-    String below = place.isEmpty() || place.endsWith("/") ? place : place + "/";
+    String below = location.isEmpty() || location.endsWith("/") ? location : location + "/";
     if (!below.startsWith(root) && !root.startsWith(below)) {
       return false;
     }
     String start = below.length() > root.length() ? below : root;
     for (ActivePolicy policy : index().candidates(caller)) {
-      if (policy.permits(wanted) && policy.isAboutAny(caller, start, start.substring(root.length()))) {
+      if (policy.permits(permission) && policy.matchesPrefix(caller, start, start.substring(root.length()))) {
         return true;
       }
     }
@@ -117,12 +117,12 @@ public final class PolicySet {
   }
 
   /** The policies that miss by one condition, sorted by name. */
-  List<Explanation.Near> near(String caller, String path, Permission wanted) {
+  List<Explanation.Near> nearMisses(String caller, String path, Permission permission) {
     if (!path.startsWith(root)) {
       return List.of();
     }
     String inner = path.substring(root.length());
-    return all().stream().flatMap(policy -> policy.missing(caller, path, inner, wanted).stream()
+    return all().stream().flatMap(policy -> policy.missing(caller, path, inner, permission).stream()
         .map(missing -> new Explanation.Near(policy, missing))).toList();
   }
 

@@ -14,8 +14,8 @@ import java.util.List;
 public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permission> permissions, PatternForm form) {
 
   /** Whether it grants this permission, ignoring caller and path. */
-  public boolean permits(Permission wanted) {
-    return permissions.stream().anyMatch(granted -> granted.includes(wanted));
+  public boolean permits(Permission requested) {
+    return permissions.stream().anyMatch(granted -> granted.includes(requested));
   }
 
   /** The feature level from which every node can read it. Deciders cannot check this, because the text is encrypted. */

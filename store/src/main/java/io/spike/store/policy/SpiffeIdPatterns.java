@@ -51,13 +51,13 @@ public final class SpiffeIdPatterns {
         }
         yield length;
       }
-      case PatternTree.Any(List<PatternTree> ways) -> {
-        int length = schemeLength(ways.getFirst(), before);
-        yield ways.stream().skip(1).allMatch(way -> schemeLength(way, before) == length) ? length : MISMATCH;
+      case PatternTree.Any(List<PatternTree> alternatives) -> {
+        int length = schemeLength(alternatives.getFirst(), before);
+        yield alternatives.stream().skip(1).allMatch(alternative -> schemeLength(alternative, before) == length) ? length : MISMATCH;
       }
-      case PatternTree.Repeated(PatternTree part, int least, int _) -> {
+      case PatternTree.Repeated(PatternTree part, int min, int _) -> {
         int length = before;
-        for (int i = 0; i < least; i++) {
+        for (int i = 0; i < min; i++) {
           length = schemeLength(part, length);
         }
         yield length;

@@ -14,7 +14,7 @@ public final class HoldersKeys implements AutoCloseable {
 
   private final Map<Integer, Held> byTenant = new ConcurrentHashMap<>();
   /** Keys staged for entries that are not applied yet. */
-  private final Map<Integer, HoldersKey> expected = new ConcurrentHashMap<>();
+  private final Map<Integer, HoldersKey> staged = new ConcurrentHashMap<>();
 
   /** @param since sequence of the entry that wrapped the tenant's keys with it */
   private record Held(long since, HoldersKey key) {}
@@ -35,22 +35,22 @@ public final class HoldersKeys implements AutoCloseable {
   /**
    * Takes ownership of a key ahead of the entry that wraps the tenant's keys with it, so that this node never lacks it.
    */
-  public synchronized void expect(int tenant, HoldersKey key) {
-    expectNoMore(tenant);
-    expected.put(tenant, key);
+  public synchronized void stage(int tenant, HoldersKey key) {
+    unstage(tenant);
+    staged.put(tenant, key);
   }
 
-  /** Wipes the key staged by {@link #expect}; a key that is already in use is kept. */
-  public synchronized void expectNoMore(int tenant) {
-    HoldersKey old = expected.remove(tenant);
+  /** Wipes the key staged by {@link #stage}; a key that is already in use is kept. */
+  public synchronized void unstage(int tenant) {
+    HoldersKey old = staged.remove(tenant);
     if (old != null) {
       old.close();
     }
   }
 
   /** A copy of the staged key for a tenant; the caller closes it. */
-  public synchronized Optional<SecretBytes> expected(int tenant) {
-    return Optional.ofNullable(expected.get(tenant)).map(key -> key.key().duplicate());
+  public synchronized Optional<SecretBytes> staged(int tenant) {
+    return Optional.ofNullable(staged.get(tenant)).map(key -> key.key().duplicate());
   }
 
   /**
@@ -59,7 +59,7 @@ public final class HoldersKeys implements AutoCloseable {
    */
   synchronized void moved(int tenant, long since, byte[] clusterId, byte[] keyCheck) {
     forget(tenant);
-    expected(tenant).ifPresent(key -> {
+    staged(tenant).ifPresent(key -> {
       if (HoldersKey.matches(key, clusterId, keyCheck)) {
         put(tenant, since, new HoldersKey(key, clusterId));
       } else {
@@ -79,6 +79,6 @@ public final class HoldersKeys implements AutoCloseable {
   @Override
   public void close() {
     byTenant.keySet().forEach(this::forget);
-    expected.keySet().forEach(this::expectNoMore);
+    staged.keySet().forEach(this::unstage);
   }
 }

@@ -215,12 +215,12 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
       Entry entry = log.requireEntry(sequence);
       try {
         for (WrappedKey key : keys(entry.header(), stored)) {
-          if (key.tenant() == tenant && mayBring(entry.event(), key)) {
+          if (key.tenant() == tenant && mayIntroduce(entry.event(), key)) {
             add(entry.header(), key);
           }
         }
       } catch (UnopenableException e) {
-        leaveOut(entry.header(), e);
+        skip(entry.header(), e);
       }
       return true;
     });
@@ -235,17 +235,17 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   public void add(Entry entry, byte[] storedKeys) {
     try {
       for (WrappedKey key : keys(entry.header(), storedKeys)) {
-        if (mayBring(entry.event(), key)) {
+        if (mayIntroduce(entry.event(), key)) {
           add(entry.header(), key);
         }
       }
     } catch (UnopenableException e) {
-      leaveOut(entry.header(), e);
+      skip(entry.header(), e);
     }
   }
 
   /** Whether an entry may introduce this key: an entry for one tenant must not affect another. */
-  public static boolean mayBring(Event event, WrappedKey key) {
+  public static boolean mayIntroduce(Event event, WrappedKey key) {
     return switch (event) {
       case TenantEvent.TenantCreated e -> key.tenant() == e.number() && TenantDecider.FIRST_KEYS.contains(key.type());
       case TenantEvent.CipherKeyImported e ->
@@ -276,7 +276,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
         }
       }
     } catch (UnopenableException e) {
-      leaveOut(header, new UnopenableException("the " + key.type() + " key of epoch "
+      skip(header, new UnopenableException("the " + key.type() + " key of epoch "
           + Integer.toUnsignedString(key.keyEpoch()) + " of tenant " + Integer.toUnsignedString(key.tenant()) + ": "
           + e.getMessage()));
     }

@@ -43,13 +43,13 @@ abstract class KeyedProjection implements Projection {
       try {
         learn(each);
       } catch (UnopenableException e) {
-        leaveOut(each.header(), e);
+        skip(each.header(), e);
       }
       position = each.header().sequence();
     }
   }
 
-  final void leaveOut(Header header, UnopenableException why) {
-    skipped.add(header, String.valueOf(why.getMessage()));
+  final void skip(Header header, UnopenableException cause) {
+    skipped.add(header, String.valueOf(cause.getMessage()));
   }
 }

@@ -30,17 +30,17 @@ public final class KnownPaths extends KeyedProjection {
 
   private final LogStore log;
   private final KeyRing keys;
-  private final EntryOpener opener;
+  private final EntryDecryptor decryptor;
   private final TenantNames tenants;
   private final PathIndex paths = new PathIndex();
   /** For the entries being processed; used only by that thread. */
   private PayloadCipher cipher = new PayloadCipher();
 
-  KnownPaths(LogStore log, KeyRing keys, EntryOpener opener, TenantNames tenants, SkippedEntries skipped) {
+  KnownPaths(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames tenants, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.keys = keys;
-    this.opener = opener;
+    this.decryptor = decryptor;
     this.tenants = tenants;
   }
 
@@ -117,7 +117,7 @@ public final class KnownPaths extends KeyedProjection {
 
   /** The path of a secret, from the descriptor of its first entry. */
   private SecretPath path(Header header, byte[] descriptor, PayloadCipher with) throws UnopenableException {
-    String path = opener.descriptor(header, descriptor, with).getPath();
+    String path = decryptor.descriptor(header, descriptor, with).getPath();
     String tenant = tenants.name(header.tenant())
         .orElseThrow(() -> new UnopenableException("tenant " + header.tenant() + " has no name"));
     if (path.length() > MAX_PATH) {
@@ -150,36 +150,36 @@ public final class KnownPaths extends KeyedProjection {
    * meanwhile.
    */
   private PathRun[] read(List<Integer> known, long upTo) {
-    long[] named = named(known, upTo);
-    PathRun[] runs = new PathRun[(named.length + PathRun.MAX - 1) / PathRun.MAX];
-    share(runs.length, () -> {
+    long[] firstEntries = firstEntries(known, upTo);
+    PathRun[] runs = new PathRun[(firstEntries.length + PathRun.MAX - 1) / PathRun.MAX];
+    distribute(runs.length, () -> {
       PayloadCipher own = new PayloadCipher();
       return run -> runs[run] = read(
-          Arrays.copyOfRange(named, run * PathRun.MAX, Math.min(named.length, (run + 1) * PathRun.MAX)), own);
+          Arrays.copyOfRange(firstEntries, run * PathRun.MAX, Math.min(firstEntries.length, (run + 1) * PathRun.MAX)), own);
     });
     return runs;
   }
 
   /** Sequences of the first entries, ascending. */
-  private long[] named(List<Integer> known, long upTo) {
+  private long[] firstEntries(List<Integer> known, long upTo) {
     long[][] found = new long[known.size() * LogStore.SHARES][];
-    share(found.length, () -> part -> found[part] = named(known.get(part / LogStore.SHARES), part % LogStore.SHARES,
+    distribute(found.length, () -> partition -> found[partition] = firstEntries(known.get(partition / LogStore.SHARES), partition % LogStore.SHARES,
         upTo));
-    long[] all = new long[Arrays.stream(found).mapToInt(part -> part.length).sum()];
+    long[] all = new long[Arrays.stream(found).mapToInt(partition -> partition.length).sum()];
     int length = 0;
-    for (long[] part : found) {
-      System.arraycopy(part, 0, all, length, part.length);
-      length += part.length;
+    for (long[] partition : found) {
+      System.arraycopy(partition, 0, all, length, partition.length);
+      length += partition.length;
     }
     // Fast, since it detects sorted runs.
     Arrays.parallelSort(all);
     return all;
   }
 
-  private long[] named(int tenant, int share, long upTo) {
+  private long[] firstEntries(int tenant, int partition, long upTo) {
     long[][] found = {new long[1024]};
     int[] count = {0};
-    log.named(tenant, share, sequence -> {
+    log.named(tenant, partition, sequence -> {
       if (sequence <= upTo) {
         if (count[0] == found[0].length) {
           found[0] = Arrays.copyOf(found[0], 2 * count[0]);
@@ -187,20 +187,20 @@ public final class KnownPaths extends KeyedProjection {
         found[0][count[0]++] = sequence;
       }
     });
-    long[] named = Arrays.copyOf(found[0], count[0]);
-    Arrays.sort(named);
-    return named;
+    long[] firstEntries = Arrays.copyOf(found[0], count[0]);
+    Arrays.sort(firstEntries);
+    return firstEntries;
   }
 
-  private PathRun read(long[] named, PayloadCipher own) {
-    SecretPath[] found = new SecretPath[named.length];
+  private PathRun read(long[] firstEntries, PayloadCipher own) {
+    SecretPath[] found = new SecretPath[firstEntries.length];
     int[] count = {0};
-    log.described(named, (header, descriptor) -> {
+    log.visitDescriptors(firstEntries, (header, descriptor) -> {
       try {
         found[count[0]] = path(header, Objects.requireNonNull(descriptor, "a descriptor is missing"), own);
         count[0]++;
       } catch (UnopenableException e) {
-        leaveOut(header, e);
+        skip(header, e);
       }
     });
     return PathRun.of(found, count[0]);
@@ -210,12 +210,12 @@ public final class KnownPaths extends KeyedProjection {
    * Distributes {@code count} work items over all cores. Each takes the next item when it is done, so none waits for
    * the slowest.
    */
-  private static void share(int count, Supplier<IntConsumer> core) {
+  private static void distribute(int count, Supplier<IntConsumer> core) {
     AtomicInteger next = new AtomicInteger();
     IntStream.range(0, Runtime.getRuntime().availableProcessors()).parallel().forEach(_ -> {
       IntConsumer work = core.get();
-      for (int piece = next.getAndIncrement(); piece < count; piece = next.getAndIncrement()) {
-        work.accept(piece);
+      for (int item = next.getAndIncrement(); item < count; item = next.getAndIncrement()) {
+        work.accept(item);
       }
     });
   }

@@ -28,7 +28,7 @@ final class ProjectionFeed implements AutoCloseable {
   private static final Duration SEALED_PAUSE = Duration.ofSeconds(1);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(100), Duration.ofSeconds(30));
   /** How long closing waits for a projection that ignores the interrupt. */
-  private static final Duration LONGEST_END = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
   private final LogStore log;
   private final Projection projection;
@@ -36,7 +36,7 @@ final class ProjectionFeed implements AutoCloseable {
   /** Ends a pause. */
   private final Semaphore wake = new Semaphore(0);
   /** Number of rebuilds requested. */
-  private final AtomicLong wanted = new AtomicLong();
+  private final AtomicLong rebuildsRequested = new AtomicLong();
   private volatile boolean closed;
   private volatile Progress progress;
 
@@ -46,8 +46,8 @@ final class ProjectionFeed implements AutoCloseable {
   /** The entry at the projection's position; null at the start, and while the log does not have it yet. */
   private @Nullable Entry last;
 
-  /** @param whole the position at which the projection has everything that existed when it started */
-  private record Progress(State state, long position, long whole, String fault) {}
+  /** @param target the position at which the projection has everything that existed when it started */
+  private record Progress(State state, long position, long target, String fault) {}
 
   ProjectionFeed(LogStore log, Projection projection) {
     this.log = log;
@@ -74,7 +74,7 @@ final class ProjectionFeed implements AutoCloseable {
 
   /** Requests an asynchronous rebuild. */
   void rebuild() {
-    wanted.incrementAndGet();
+    rebuildsRequested.incrementAndGet();
     wake.release();
   }
 
@@ -103,19 +103,19 @@ final class ProjectionFeed implements AutoCloseable {
           ? log.withParts(position + 1, Math.min(newest, position + MAX))
           : List.of();
       // Checked after reading, since the log may be replaced at any time.
-      if (wanted.get() != rebuilds || !isOfThisLog()) {
+      if (rebuildsRequested.get() != rebuilds || !isOfThisLog()) {
         restart();
       } else if (next.isEmpty()) {
-        went(position);
+        advanced(position);
         log.await(position + 1).thenRun(wake::release);
         wake.acquire();
       } else {
         projection.take(next);
         last = next.getLast().entry();
-        went(projection.position());
+        advanced(projection.position());
       }
     } catch (SealedException _) {
-      progress = new Progress(State.SEALED, progress.position, progress.whole, "");
+      progress = new Progress(State.SEALED, progress.position, progress.target, "");
       pause(SEALED_PAUSE);
     } catch (RuntimeException | Error e) {
       // Errors too: the thread would otherwise die unnoticed.
@@ -132,7 +132,7 @@ final class ProjectionFeed implements AutoCloseable {
   }
 
   private void restart() {
-    long now = wanted.get();
+    long now = rebuildsRequested.get();
     LogState state = log.state();
     Optional<Entry> newest = log.entry(state.sequence());
     progress = new Progress(State.BUILDING, 0, state.sequence(), "");
@@ -141,13 +141,13 @@ final class ProjectionFeed implements AutoCloseable {
     rebuilds = now;
   }
 
-  private void went(long position) {
+  private void advanced(long position) {
     Progress before = progress;
     if (before.state == State.FAILED) {
       LOG.info("projection {} resumed at entry {}", name(), position);
     }
     retries = 0;
-    progress = new Progress(position < before.whole ? State.BUILDING : State.FOLLOWING, position, before.whole, "");
+    progress = new Progress(position < before.target ? State.BUILDING : State.FOLLOWING, position, before.target, "");
   }
 
   private void failed(Throwable e) {
@@ -156,11 +156,11 @@ final class ProjectionFeed implements AutoCloseable {
       LOG.error("projection {} failed after entry {} and will retry; other work is not blocked", name(),
           before.position, e);
     }
-    progress = new Progress(State.FAILED, before.position, before.whole, String.valueOf(e));
+    progress = new Progress(State.FAILED, before.position, before.target, String.valueOf(e));
   }
 
-  private void pause(Duration longest) throws InterruptedException {
-    if (!closed && wake.tryAcquire(longest.toMillis(), TimeUnit.MILLISECONDS)) {
+  private void pause(Duration timeout) throws InterruptedException {
+    if (!closed && wake.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
       LOG.debug("projection {} woke up", name());
     }
   }
@@ -171,7 +171,7 @@ final class ProjectionFeed implements AutoCloseable {
     closed = true;
     thread.interrupt();
     try {
-      if (!thread.join(LONGEST_END)) {
+      if (!thread.join(CLOSE_TIMEOUT)) {
         LOG.warn("projection {} did not stop; no longer waiting for it", name());
       }
     } catch (InterruptedException _) {

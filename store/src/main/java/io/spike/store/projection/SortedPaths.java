@@ -12,7 +12,7 @@ final class SortedPaths {
 
   private static final int RUN = Integer.numberOfTrailingZeros(PathRun.MAX);
   /** Smaller inputs are merged on one core. */
-  private static final int ALONE = 1 << 14;
+  private static final int PARALLEL_THRESHOLD = 1 << 14;
 
   private final PathRun[] runs;
   /** Positions in sorted order: the run's number, and the index within it in the low {@link #RUN} bits. */
@@ -61,17 +61,17 @@ final class SortedPaths {
     return order.length;
   }
 
-  /** All from the first that is not before {@code wanted}. */
-  Iterator<SecretPath> from(String wanted) {
-    return IntStream.range(firstFrom(wanted), order.length).mapToObj(i -> new SecretPath(path(i), first(i))).iterator();
+  /** All from the first that is not before {@code start}. */
+  Iterator<SecretPath> from(String start) {
+    return IntStream.range(firstFrom(start), order.length).mapToObj(i -> new SecretPath(path(i), first(i))).iterator();
   }
 
-  private int firstFrom(String wanted) {
+  private int firstFrom(String start) {
     int low = 0;
     int high = order.length;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (path(middle).compareTo(wanted) < 0) {
+      if (path(middle).compareTo(start) < 0) {
         low = middle + 1;
       } else {
         high = middle;
@@ -124,7 +124,7 @@ final class SortedPaths {
   /** One core merges from the start and another from the end, until they meet. */
   private static int[] merged(PathRun[] runs, int[] a, int[] b) {
     int[] all = new int[a.length + b.length];
-    if (all.length < ALONE) {
+    if (all.length < PARALLEL_THRESHOLD) {
       fromBegin(runs, a, b, all, all.length);
       return all;
     }

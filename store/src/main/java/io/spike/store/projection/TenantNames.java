@@ -18,14 +18,14 @@ public final class TenantNames extends KeyedProjection {
   private static final int SYSTEM = 0;
 
   private final LogStore log;
-  private final EntryOpener opener;
+  private final EntryDecryptor decryptor;
   private final Map<String, Integer> numbers = new ConcurrentHashMap<>(Map.of("", SYSTEM));
   private final Map<Integer, String> names = new ConcurrentHashMap<>(Map.of(SYSTEM, ""));
 
-  TenantNames(LogStore log, EntryOpener opener, SkippedEntries skipped) {
+  TenantNames(LogStore log, EntryDecryptor decryptor, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
-    this.opener = opener;
+    this.decryptor = decryptor;
   }
 
   @Override
@@ -51,7 +51,7 @@ public final class TenantNames extends KeyedProjection {
         try {
           add(tenant.number(), header, log.payload(tenant.named(), Part.DESCRIPTOR).orElseThrow());
         } catch (UnopenableException e) {
-          leaveOut(header, e);
+          skip(header, e);
         }
       }
     }
@@ -65,7 +65,7 @@ public final class TenantNames extends KeyedProjection {
   }
 
   private void add(int number, Header header, byte[] descriptor) throws UnopenableException {
-    String name = opener.name(header, descriptor);
+    String name = decryptor.name(header, descriptor);
     names.put(number, name);
     numbers.put(name, number);
   }

@@ -23,15 +23,15 @@ public final class TenantPolicies extends KeyedProjection {
 
   private final LogStore log;
   private final KeyRing keys;
-  private final EntryOpener opener;
+  private final EntryDecryptor decryptor;
   private final TenantNames names;
   private final ActivePolicies sets = new ActivePolicies();
 
-  TenantPolicies(LogStore log, KeyRing keys, EntryOpener opener, TenantNames names, SkippedEntries skipped) {
+  TenantPolicies(LogStore log, KeyRing keys, EntryDecryptor decryptor, TenantNames names, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.keys = keys;
-    this.opener = opener;
+    this.decryptor = decryptor;
     this.names = names;
   }
 
@@ -44,8 +44,8 @@ public final class TenantPolicies extends KeyedProjection {
     return sets.of(tenant, names.name(tenant).orElse(""));
   }
 
-  public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission wanted) {
-    return sets.allowing(caller, path, tenant, wanted);
+  public Optional<ActivePolicy> allowing(String caller, String path, int tenant, Permission permission) {
+    return sets.allowing(caller, path, tenant, permission);
   }
 
   @Override
@@ -57,7 +57,7 @@ public final class TenantPolicies extends KeyedProjection {
     if (!keys.isClosed(tenant)) {
       List<ActivePolicy> policies = new ArrayList<>();
       log.policies(tenant, policy -> {
-        if (policy.inForce()) {
+        if (policy.isActive()) {
           read(policy.text(), policy.created()).ifPresent(policies::add);
         }
       });
@@ -79,15 +79,15 @@ public final class TenantPolicies extends KeyedProjection {
           log.payload(sequence, Part.VALUE).orElseThrow(), created));
     } catch (UnopenableException e) {
       if (!keys.isClosed(header.tenant())) {
-        leaveOut(header, e);
+        skip(header, e);
       }
       return Optional.empty();
     }
   }
 
   private ActivePolicy open(Header header, byte[] descriptor, byte[] value, long created) throws UnopenableException {
-    String name = opener.name(header, descriptor);
-    PolicyText text = PolicyText.decode(opener.value(header, value));
+    String name = decryptor.name(header, descriptor);
+    PolicyText text = PolicyText.decode(decryptor.value(header, value));
     try {
       return new ActivePolicy(name, header.version(), header.sequence(), created, header.logTime(), text);
     } catch (IllegalArgumentException e) {
@@ -144,9 +144,9 @@ public final class TenantPolicies extends KeyedProjection {
     PolicySet before = of(header.tenant());
     String name;
     try {
-      name = opener.name(header, descriptor);
+      name = decryptor.name(header, descriptor);
     } catch (UnopenableException e) {
-      leaveOut(header, e);
+      skip(header, e);
       name = before.all().stream().map(ActivePolicy::name).filter(known -> keys.of(header.tenant())
           .filter(keys -> keys.stream(header.kind().subject(), known).equals(header.stream())).isPresent())
           .findFirst().orElse("");

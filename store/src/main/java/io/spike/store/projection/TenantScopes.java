@@ -29,7 +29,7 @@ public final class TenantScopes extends KeyedProjection {
 
   private final LogStore log;
   private final KeyRing keys;
-  private final EntryOpener opener;
+  private final EntryDecryptor decryptor;
   private final Map<Integer, Known> tenants = new ConcurrentHashMap<>();
   private final Set<Place> uncounted = ConcurrentHashMap.newKeySet();
 
@@ -47,11 +47,11 @@ public final class TenantScopes extends KeyedProjection {
   /** A scope. */
   public record Place(int tenant, int scope) {}
 
-  TenantScopes(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries skipped) {
+  TenantScopes(LogStore log, KeyRing keys, EntryDecryptor decryptor, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.keys = keys;
-    this.opener = opener;
+    this.decryptor = decryptor;
   }
 
   @Override
@@ -87,9 +87,9 @@ public final class TenantScopes extends KeyedProjection {
   }
 
   /** The folder of a scope; empty for one that is not known. */
-  public Optional<String> folder(Place place) {
-    return tenants.getOrDefault(place.tenant, Known.NONE).numbers.entrySet().stream()
-        .filter(each -> each.getValue() == place.scope).map(Map.Entry::getKey).findFirst();
+  public Optional<String> folder(Place id) {
+    return tenants.getOrDefault(id.tenant, Known.NONE).numbers.entrySet().stream()
+        .filter(each -> each.getValue() == id.scope).map(Map.Entry::getKey).findFirst();
   }
 
   /** Scopes whose usage does not yet include the secrets that predate them. */
@@ -128,7 +128,7 @@ public final class TenantScopes extends KeyedProjection {
           uncounted.add(new Place(tenant, scope));
         }
       } catch (UnopenableException e) {
-        leaveOut(header, e);
+        skip(header, e);
       }
       scope++;
     }
@@ -137,7 +137,7 @@ public final class TenantScopes extends KeyedProjection {
 
   private void forget(int tenant) {
     tenants.remove(tenant);
-    uncounted.removeIf(place -> place.tenant == tenant);
+    uncounted.removeIf(id -> id.tenant == tenant);
   }
 
   @Override
@@ -171,6 +171,6 @@ public final class TenantScopes extends KeyedProjection {
   }
 
   private String folder(Header header, byte[] descriptor) throws UnopenableException {
-    return opener.descriptor(header, descriptor).getPath();
+    return decryptor.descriptor(header, descriptor).getPath();
   }
 }

@@ -22,12 +22,12 @@ public final class Unsealed implements AutoCloseable {
   private final LogStore log;
   private final SkippedEntries skipped = new SkippedEntries();
   private final KeyRing keys;
-  private final EntryOpener opener;
+  private final EntryDecryptor opener;
   private final TenantNames tenants;
   private final TenantPolicies policies;
   private final TenantScopes scopes;
   private final KnownPaths secrets;
-  private final MetadataUse metadata;
+  private final MetadataUsage metadata;
   /** In dependency order. */
   private final List<Projection> all;
   /** Tenants whose keys may be available before their data is fully loaded. */
@@ -37,12 +37,12 @@ public final class Unsealed implements AutoCloseable {
   public Unsealed(LogStore log, RootKeys roots, HoldersKeys holders) {
     this.log = log;
     keys = new KeyRing(log, roots, holders, skipped);
-    opener = new EntryOpener(keys);
+    opener = new EntryDecryptor(keys);
     tenants = new TenantNames(log, opener, skipped);
     policies = new TenantPolicies(log, keys, opener, tenants, skipped);
     scopes = new TenantScopes(log, keys, opener, skipped);
     secrets = new KnownPaths(log, keys, opener, tenants, skipped);
-    metadata = new MetadataUse(log, keys, opener, skipped);
+    metadata = new MetadataUsage(log, keys, opener, skipped);
     all = List.of(keys, scopes, tenants, policies, secrets, metadata);
   }
 
@@ -50,7 +50,7 @@ public final class Unsealed implements AutoCloseable {
     return keys;
   }
 
-  public EntryOpener opener() {
+  public EntryDecryptor opener() {
     return opener;
   }
 
@@ -70,7 +70,7 @@ public final class Unsealed implements AutoCloseable {
     return secrets;
   }
 
-  public MetadataUse metadata() {
+  public MetadataUsage metadata() {
     return metadata;
   }
 
@@ -89,7 +89,7 @@ public final class Unsealed implements AutoCloseable {
   }
 
   /** Passes the entries after {@link #position()} to all projections. */
-  public void take(List<? extends StoredEntry> entries) {
+  public void apply(List<? extends StoredEntry> entries) {
     all.forEach(each -> each.take(entries));
   }
 

@@ -33,9 +33,9 @@ final class DamagedTables {
     if (status == null || status.getCode() != Status.Code.Corruption) {
       return Optional.empty();
     }
-    String said = Database.clause(failure);
-    Matcher blame = BLAME.matcher(said);
-    if (NAMED.matcher(said).find()) {
+    String message = Database.clause(failure);
+    Matcher blame = BLAME.matcher(message);
+    if (NAMED.matcher(message).find()) {
       return Optional.of(blame.replaceFirst(""));
     }
     for (Path table : tables(directory)) {

@@ -106,7 +106,7 @@ public final class Database implements AutoCloseable {
   public static Database open(Path directory, Consumer<DamagedException> damage, DiskWatch watch) throws IOException {
     NativeLibrary.load();
     Files.createDirectories(directory);
-    refuseHeadless(directory);
+    requireManifest(directory);
     List<AutoCloseable> resources = new ArrayList<>();
     Setup setup = Setup.of(resources);
     List<ColumnFamilyHandle> handles = new ArrayList<>();
@@ -126,7 +126,7 @@ public final class Database implements AutoCloseable {
    * Without CURRENT, RocksDB would start an empty database and delete all tables; if CURRENT names a missing manifest,
    * it would blame the manifest.
    */
-  private static void refuseHeadless(Path directory) throws IOException {
+  private static void requireManifest(Path directory) throws IOException {
     Path current = directory.resolve("CURRENT");
     String refused = "store " + directory + " cannot be opened: " + current;
     if (Files.exists(current)) {
@@ -224,7 +224,7 @@ public final class Database implements AutoCloseable {
     try {
       return db.get(handle(family), key);
     } catch (RocksDBException e) {
-      throw new UncheckedIOException(told(failure("cannot be read", directory, e)));
+      throw new UncheckedIOException(report(failure("cannot be read", directory, e)));
     }
   }
 
@@ -241,14 +241,14 @@ public final class Database implements AutoCloseable {
       }
       return values;
     } catch (RocksDBException e) {
-      throw new UncheckedIOException(told(failure("cannot be read", directory, e)));
+      throw new UncheckedIOException(report(failure("cannot be read", directory, e)));
     }
   }
 
   /** A cursor for looking up ascending keys in the current contents. */
   public Walk walk(Family family) {
     return new Walk(read -> db.newIterator(handle(family), read),
-        e -> new UncheckedIOException(told(failure("cannot be read", directory, e))));
+        e -> new UncheckedIOException(report(failure("cannot be read", directory, e))));
   }
 
   /** Whether there is a value of a key; does not copy it. */
@@ -256,7 +256,7 @@ public final class Database implements AutoCloseable {
     try {
       return db.get(handle(family), key, new byte[0]) != RocksDB.NOT_FOUND;
     } catch (RocksDBException e) {
-      throw new UncheckedIOException(told(failure("cannot be read", directory, e)));
+      throw new UncheckedIOException(report(failure("cannot be read", directory, e)));
     }
   }
 
@@ -282,7 +282,7 @@ public final class Database implements AutoCloseable {
     try {
       return db.get(handle(family), read, key);
     } catch (RocksDBException e) {
-      throw new UncheckedIOException(told(failure("cannot be read", directory, e)));
+      throw new UncheckedIOException(report(failure("cannot be read", directory, e)));
     }
   }
 
@@ -296,7 +296,7 @@ public final class Database implements AutoCloseable {
       }
       rows.status();
     } catch (RocksDBException e) {
-      throw new UncheckedIOException(told(failure("cannot be read", directory, e)));
+      throw new UncheckedIOException(report(failure("cannot be read", directory, e)));
     }
   }
 
@@ -318,7 +318,7 @@ public final class Database implements AutoCloseable {
       }
       db.write(withoutWal, batch);
     } catch (RocksDBException e) {
-      throw told(failure("cannot be written", directory, e));
+      throw report(failure("cannot be written", directory, e));
     }
     watch.at(DiskStep.AFTER_BATCH);
   }
@@ -329,7 +329,7 @@ public final class Database implements AutoCloseable {
     try (Checkpoint checkpoint = Checkpoint.create(db)) {
       checkpoint.createCheckpoint(copy.toString());
     } catch (RocksDBException e) {
-      throw told(failure("cannot be copied to " + copy, directory, e));
+      throw report(failure("cannot be copied to " + copy, directory, e));
     }
     watch.at(DiskStep.COPY_WRITTEN);
     // Table files are hard links to files that RocksDB has synced; the rest are copies.
@@ -345,7 +345,7 @@ public final class Database implements AutoCloseable {
         .setExclusiveManualCompaction(false)) {
       db.compactRange(handle(family), null, null, options);
     } catch (RocksDBException e) {
-      throw told(failure("cannot be compacted", directory, e));
+      throw report(failure("cannot be compacted", directory, e));
     }
     watch.at(DiskStep.AFTER_COMPACTION);
   }
@@ -356,7 +356,7 @@ public final class Database implements AutoCloseable {
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       db.flush(flush, List.copyOf(handles.values()));
     } catch (RocksDBException e) {
-      throw told(failure("cannot be flushed", directory, e));
+      throw report(failure("cannot be flushed", directory, e));
     }
     watch.at(DiskStep.AFTER_FLUSH);
   }
@@ -419,7 +419,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  private IOException told(IOException failure) {
+  private IOException report(IOException failure) {
     if (failure instanceof DamagedException damaged) {
       damage.accept(damaged);
     }

@@ -17,7 +17,7 @@ final class NativeLibrary {
 
   private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
   /** RocksDB's own variable for the directory to unpack to, if the temporary directory is unsuitable. */
-  private static final String PLACE = "ROCKSDB_SHAREDLIB_DIR";
+  private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
   private static boolean loaded;
 
   private NativeLibrary() {}
@@ -30,31 +30,31 @@ final class NativeLibrary {
    */
   static synchronized void load() throws IOException {
     if (!loaded) {
-      load(Path.of(System.getenv().getOrDefault(PLACE, System.getProperty("java.io.tmpdir"))));
+      load(Path.of(System.getenv().getOrDefault(DIRECTORY_VARIABLE, System.getProperty("java.io.tmpdir"))));
       loaded = true;
     }
   }
 
-  /** Unpacks the library below {@code place}, even if it is already loaded. */
-  static void load(Path place) throws IOException {
+  /** Unpacks the library below {@code directory}, even if it is already loaded. */
+  static void load(Path directory) throws IOException {
     try {
-      Path unpacked = Files.createTempDirectory(place, "spike-rocksdb-");
+      Path unpacked = Files.createTempDirectory(directory, "spike-rocksdb-");
       try {
         NativeLibraryLoader.getInstance().loadLibrary(unpacked.toString());
       } finally {
-        forget(unpacked);
+        deleteQuietly(unpacked);
       }
       RocksDB.loadLibrary();
     } catch (IOException | LinkageError e) {
       throw new IOException(
-          "cannot load the RocksDB native library from " + place + " (set " + PLACE + " to use another directory): "
+          "cannot load the RocksDB native library from " + directory + " (set " + DIRECTORY_VARIABLE + " to use another directory): "
               + e.getMessage(),
           e);
     }
   }
 
   /** Some network file systems cannot delete files that are in use. */
-  private static void forget(Path unpacked) {
+  private static void deleteQuietly(Path unpacked) {
     try {
       FileTrees.delete(unpacked);
     } catch (IOException e) {

@@ -65,7 +65,7 @@ public final class SortedRows implements AutoCloseable {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Row(byte[] key, byte @Nullable [] value) {
 
-    public static Row gone(byte[] key) {
+    public static Row deletion(byte[] key) {
       return new Row(key, null);
     }
 
@@ -80,7 +80,7 @@ public final class SortedRows implements AutoCloseable {
   @FunctionalInterface
   public interface Reader {
     /** Receives one row; false ends the scan. The callee owns the arrays. */
-    boolean take(byte[] key, byte[] value);
+    boolean visit(byte[] key, byte[] value);
   }
 
   /** An operation on the database. */
@@ -91,7 +91,7 @@ public final class SortedRows implements AutoCloseable {
   private SortedRows(Path directory) throws IOException {
     this.directory = directory;
     try {
-      this.db = openOrBegin();
+      this.db = openOrRecreate();
     } catch (IOException e) {
       closeOptions();
       throw e;
@@ -107,7 +107,7 @@ public final class SortedRows implements AutoCloseable {
     return new SortedRows(directory);
   }
 
-  private RocksDB openOrBegin() throws IOException {
+  private RocksDB openOrRecreate() throws IOException {
     try {
       return openFiles();
     } catch (DamagedException e) {
@@ -126,7 +126,7 @@ public final class SortedRows implements AutoCloseable {
     }
   }
 
-  private <T extends @Nullable Object> T use(String otherwise, Use<T> use) {
+  private <T extends @Nullable Object> T use(String failureText, Use<T> use) {
     files.readLock().lock();
     try {
       RocksDB rows = db;
@@ -135,7 +135,7 @@ public final class SortedRows implements AutoCloseable {
       }
       return use.with(rows);
     } catch (RocksDBException e) {
-      IOException failure = Database.failure("index " + directory + " " + otherwise, e);
+      IOException failure = Database.failure("index " + directory + " " + failureText, e);
       damaged |= failure instanceof DamagedException;
       throw new UncheckedIOException(failure.getMessage(), failure);
     } finally {
@@ -185,7 +185,7 @@ public final class SortedRows implements AutoCloseable {
           ReadOptions read = bound == null ? new ReadOptions() : new ReadOptions().setIterateUpperBound(bound);
           RocksIterator rows = db.newIterator(read)) {
         for (rows.seek(from); rows.isValid(); rows.next()) {
-          if (!reader.take(rows.key(), rows.value())) {
+          if (!reader.visit(rows.key(), rows.value())) {
             return null;
           }
         }

@@ -25,7 +25,7 @@ public final class Walk implements AutoCloseable {
   private final Function<RocksDBException, RuntimeException> failure;
   private byte[] at = new byte[0];
   private int length;
-  private boolean placed;
+  private boolean positioned;
 
   /** @param failure what to throw when the database cannot be read */
   Walk(Function<ReadOptions, RocksIterator> rows, Function<RocksDBException, RuntimeException> failure) {
@@ -35,14 +35,14 @@ public final class Walk implements AutoCloseable {
 
   /** The value of a key, which must sort after all earlier ones; null if there is none. */
   public byte @Nullable [] get(byte[] key) {
-    for (int steps = 0; !placed || length >= 0 && compare(key) < 0; steps++) {
-      if (!placed || steps == MAX_STEPS) {
+    for (int steps = 0; !positioned || length >= 0 && compare(key) < 0; steps++) {
+      if (!positioned || steps == MAX_STEPS) {
         rows.seek(key);
-        placed = true;
+        positioned = true;
       } else {
         rows.next();
       }
-      arrive(key.length);
+      readKey(key.length);
     }
     return length >= 0 && compare(key) == 0 ? rows.value() : null;
   }
@@ -51,7 +51,7 @@ public final class Walk implements AutoCloseable {
     return Arrays.compareUnsigned(at, 0, Math.min(length, at.length), key, 0, key.length);
   }
 
-  private void arrive(int room) {
+  private void readKey(int room) {
     if (rows.isValid()) {
       if (at.length <= room) {
         at = new byte[room + 1];

@@ -19,7 +19,7 @@ public final class Scrub {
 
   private final FrozenRows rows;
   private final ScrubRange range;
-  private final Pace pace;
+  private final Pace throttle;
   private final MessageDigest digest = Crypto.sha256();
   private long left;
   private int chunk;
@@ -27,24 +27,24 @@ public final class Scrub {
   private byte[] from;
   private @Nullable String fault;
 
-  private Scrub(FrozenRows rows, ScrubRange range, Pace pace) {
+  private Scrub(FrozenRows rows, ScrubRange range, Pace throttle) {
     this.rows = rows;
     this.range = range;
-    this.pace = pace;
+    this.throttle = throttle;
     this.left = range.limit();
     this.family = range.family();
     this.from = range.from();
   }
 
   /**
-   * Reads and hashes the range at the rate of {@code pace}.
+   * Reads and hashes the range at the rate of {@code throttle}.
    *
    * @return empty if the time ran out before the end of the range
    * @throws IllegalStateException if the snapshot was closed
    * @throws java.io.UncheckedIOException if the store cannot be read, which is also a finding
    */
-  public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Pace pace) throws InterruptedException {
-    return new Scrub(rows, range, pace).run();
+  public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Pace throttle) throws InterruptedException {
+    return new Scrub(rows, range, throttle).run();
   }
 
   private Optional<RowDigest> run() throws InterruptedException {
@@ -60,7 +60,7 @@ public final class Scrub {
         family++;
         from = new byte[0];
       }
-      if (!pace.read(chunk)) {
+      if (!throttle.read(chunk)) {
         return Optional.empty();
       }
     }

@@ -27,7 +27,7 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   /** The previous format plus the fields for tenant key rotations. */
   private static final int FORMAT_ROTATED = 2;
   /** The previous format plus its {@link Life}. */
-  private static final int FORMAT_LIVED = 3;
+  private static final int FORMAT_LIFECYCLE = 3;
   /** The previous format plus its {@link Holders}. */
   private static final int FORMAT_HELD = 4;
 
@@ -201,15 +201,15 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   public byte[] encode() {
     int format = !life.holders.equals(Holders.NONE)
         ? FORMAT_HELD
-        : !life.equals(Life.UNTOUCHED) ? FORMAT_LIVED : rotated != 0 ? FORMAT_ROTATED : FORMAT;
+        : !life.equals(Life.UNTOUCHED) ? FORMAT_LIFECYCLE : rotated != 0 ? FORMAT_ROTATED : FORMAT;
     ByteBuffer out = ByteBuffer.allocate(2 + 4 + 1 + 8 + 8 + 4 + 4 + 8 + 8 + (format >= FORMAT_ROTATED ? 8 + 8 : 0)
-        + (format >= FORMAT_LIVED ? 8 * 4 + life.settings.size() : 0) + (format >= FORMAT_HELD ? 8 + 1 + 1 : 0));
+        + (format >= FORMAT_LIFECYCLE ? 8 * 4 + life.settings.size() : 0) + (format >= FORMAT_HELD ? 8 + 1 + 1 : 0));
     out.putShort((short) format).putInt(number).put((byte) state().code).putLong(created).putLong(authorization)
         .putInt(keyEpoch).putInt(cipherEpoch).putLong(named).putLong(last);
     if (format >= FORMAT_ROTATED) {
       out.putLong(rotated).putLong(reencrypted);
     }
-    if (format >= FORMAT_LIVED) {
+    if (format >= FORMAT_LIFECYCLE) {
       life.settings.put(out.putLong(life.described).putLong(life.erased).putLong(life.cleared).putLong(life.certified));
     }
     if (format >= FORMAT_HELD) {
@@ -227,7 +227,7 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     int state = in.get();
     Tenant tenant = new Tenant(number, in.getLong(), in.getLong(), in.getInt(), in.getInt(), in.getLong(), in.getLong(),
         format >= FORMAT_ROTATED ? in.getLong() : 0, format >= FORMAT_ROTATED ? in.getLong() : 0,
-        format >= FORMAT_LIVED ? life(in, format) : Life.UNTOUCHED);
+        format >= FORMAT_LIFECYCLE ? life(in, format) : Life.UNTOUCHED);
     if (tenant.state().code != state) {
       throw new IllegalArgumentException("tenant state " + state + " is unknown to this version");
     }

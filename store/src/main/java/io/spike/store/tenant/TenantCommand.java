@@ -120,8 +120,8 @@ public sealed interface TenantCommand extends Command
     @Override
     public void write(io.spike.store.proto.Command.Builder out) {
       var body = out.getEncryptAnewBuilder().setTenant(tenant).setEpoch(epoch).setUpTo(upTo);
-      payloads.forEach(renewed -> body.addPayloadsBuilder().setSequence(renewed.payload.sequence())
-          .setPart(renewed.payload.part().code()).setPayload(wrap(renewed.stored)));
+      payloads.forEach(replacement -> body.addPayloadsBuilder().setSequence(replacement.payload.sequence())
+          .setPart(replacement.payload.part().code()).setPayload(wrap(replacement.stored)));
     }
   }
 
@@ -136,7 +136,7 @@ public sealed interface TenantCommand extends Command
       case ROTATE_TENANT_KEY -> new RotateTenantKey(in.getRotateTenantKey().getTenant());
       case ENCRYPT_ANEW ->
         new EncryptAnew(in.getEncryptAnew().getTenant(), in.getEncryptAnew().getEpoch(), in.getEncryptAnew().getUpTo(),
-            in.getEncryptAnew().getPayloadsList().stream().map(TenantCommand::renewed).toList());
+            in.getEncryptAnew().getPayloadsList().stream().map(TenantCommand::replacement).toList());
       case RETIRE_TENANT_KEY -> new TenantEvent.TenantKeyRetired(in.getRetireTenantKey().getTenant(),
           in.getRetireTenantKey().getEpoch(), in.getRetireTenantKey().getEntry());
       case IMPORT_CIPHER_KEY -> new TenantEvent.CipherKeyImported(in.getImportCipherKey().getTenant());
@@ -155,9 +155,9 @@ public sealed interface TenantCommand extends Command
     };
   }
 
-  private static EncryptAnew.Renewed renewed(Renewed in) {
-    Part part = Part.of(in.getPart());
-    require(part == Part.DESCRIPTOR || part == Part.VALUE);
-    return new EncryptAnew.Renewed(new PayloadKey(in.getSequence(), part), in.getPayload().toByteArray());
+  private static EncryptAnew.Renewed replacement(Renewed in) {
+    Part type = Part.of(in.getPart());
+    require(type == Part.DESCRIPTOR || type == Part.VALUE);
+    return new EncryptAnew.Renewed(new PayloadKey(in.getSequence(), type), in.getPayload().toByteArray());
   }
 }

@@ -52,9 +52,9 @@ public final class TenantDecider {
   }
 
   private static Decision create(TenantEvent.TenantCreated event, LogView log) {
-    Refusal notNow = notNow(log);
-    if (notNow != null) {
-      return Decision.refuse(notNow);
+    Refusal notReady = notReady(log);
+    if (notReady != null) {
+      return Decision.refuse(notReady);
     }
     return log.head() == null
         ? create(Cluster.of(log), event, log.keys())
@@ -63,11 +63,11 @@ public final class TenantDecider {
 
   /** Decides by {@code rule} whether to accept a tenant's key, wrapped by the current root key. */
   private static Decision takeKey(LogView log, int number, Function<Tenant, Decision> rule) {
-    Refusal notNow = notNow(log);
-    return notNow == null ? known(log, number, rule) : Decision.refuse(notNow);
+    Refusal notReady = notReady(log);
+    return notReady == null ? known(log, number, rule) : Decision.refuse(notReady);
   }
 
-  private static @Nullable Refusal notNow(LogView log) {
+  private static @Nullable Refusal notReady(LogView log) {
     if (log.tenant() != 0) {
       return new Refusal.Malformed();
     }

@@ -129,7 +129,7 @@ public final class TenantKeyDecider {
   }
 
   /** Whether a payload is encrypted with the tenant key. */
-  public static boolean isEncrypted(Part part) {
-    return part == Part.DESCRIPTOR || part == Part.VALUE;
+  public static boolean isEncrypted(Part type) {
+    return type == Part.DESCRIPTOR || type == Part.VALUE;
   }
 }

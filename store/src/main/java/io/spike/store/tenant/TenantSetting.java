@@ -49,7 +49,7 @@ public enum TenantSetting {
   }
 
   /** Whether this value is valid. */
-  public boolean takes(long value) {
+  public boolean accepts(long value) {
     return value >= 0 && value <= max;
   }
 

@@ -18,7 +18,7 @@ public record TenantSettings(Map<TenantSetting, Long> values) {
     Map<TenantSetting, Long> sorted = new EnumMap<>(TenantSetting.class);
     sorted.putAll(values);
     sorted.forEach((setting, value) -> {
-      if (!setting.takes(value)) {
+      if (!setting.accepts(value)) {
         throw new IllegalArgumentException("tenant setting " + setting + " does not accept the value " + value);
       }
     });

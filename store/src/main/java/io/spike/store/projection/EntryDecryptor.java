@@ -18,11 +18,11 @@ import io.spike.store.proto.Value;
 import java.io.IOException;
 
 /** Decrypts the payloads of entries with a key ring. Thread-safe. */
-public final class EntryOpener {
+public final class EntryDecryptor {
 
   private final KeyRing keys;
 
-  EntryOpener(KeyRing keys) {
+  EntryDecryptor(KeyRing keys) {
     this.keys = keys;
   }
 
@@ -83,15 +83,15 @@ public final class EntryOpener {
   }
 
   /** Re-encrypts a payload with its tenant's current key and returns the new stored form. */
-  public byte[] reencrypted(Header header, Part part, byte[] stored) throws UnopenableException {
+  public byte[] reencrypted(Header header, Part type, byte[] stored) throws UnopenableException {
     TenantKeys tenant = of(header);
     var subject = header.kind().subject();
     return Payload.reencrypt(tenant.payloadKey(subject, epoch(stored)), tenant.payloadKey(subject),
-        tenant.epoch(), context(header, part), commitment(header, part), stored);
+        tenant.epoch(), context(header, type), commitment(header, type), stored);
   }
 
-  private Payload.Opened openSalted(Header header, Part part, byte[] stored) throws UnopenableException {
-    return Payload.openSalted(payloadKey(header, stored), context(header, part), commitment(header, part), stored);
+  private Payload.Opened openSalted(Header header, Part type, byte[] stored) throws UnopenableException {
+    return Payload.openSalted(payloadKey(header, stored), context(header, type), commitment(header, type), stored);
   }
 
   private SecretBytes payloadKey(Header header, byte[] stored) throws UnopenableException {
@@ -110,13 +110,13 @@ public final class EntryOpener {
         .orElseThrow(() -> new UnopenableException("the keys of tenant " + header.tenant() + " are not loaded"));
   }
 
-  private Payload.Context context(Header header, Part part) {
-    return new Payload.Context(keys.root().clusterId(), header.tenant(), header.stream(), header.kind(), part,
+  private Payload.Context context(Header header, Part type) {
+    return new Payload.Context(keys.root().clusterId(), header.tenant(), header.stream(), header.kind(), type,
         header.request(), header.ordinal());
   }
 
-  private static byte[] commitment(Header header, Part part) throws UnopenableException {
-    return header.part(part).map(PartInfo::commitment)
-        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no payload " + part));
+  private static byte[] commitment(Header header, Part type) throws UnopenableException {
+    return header.part(type).map(PartInfo::commitment)
+        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no payload " + type));
   }
 }

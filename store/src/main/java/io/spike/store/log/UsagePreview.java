@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a proposal would change in the replicated usage counters if it were applied now. Writes nothing. */
-public final class UsePreview {
+public final class UsagePreview {
 
-  private UsePreview() {}
+  private UsagePreview() {}
 
   /**
    * The change by each command, each decided on the current state. Empty if apply would return another outcome: the
@@ -33,7 +33,7 @@ public final class UsePreview {
         if (!(command.command().decide(view) instanceof Decision.Accepted accepted)) {
           return Optional.empty();
         }
-        changes.add(accepted.event().uses(command.part(Part.VALUE).map(part -> part.info().size()).orElse(0),
+        changes.add(accepted.event().uses(command.part(Part.VALUE).map(payload -> payload.info().size()).orElse(0),
             view.head(),
             sequence -> log.requireEntry(sequence).header().part(Part.VALUE).map(PartInfo::size).orElse(0)));
       }

@@ -34,21 +34,21 @@ import java.util.function.Consumer;
  * <p>A tenant is counted on first use. After that, the apply thread only marks what has changed and readers count it
  * again, so that neither unsealing nor writes wait for it. Thread-safe.
  */
-public final class MetadataUse extends KeyedProjection {
+public final class MetadataUsage extends KeyedProjection {
 
   /** Bytes of the message that a payload wraps the text in, at most. */
   private static final int FRAMING = 8;
 
   private final LogStore log;
   private final KeyRing keys;
-  private final EntryOpener opener;
+  private final EntryDecryptor decryptor;
   private final Map<Integer, Ledger> ledgers = new ConcurrentHashMap<>();
 
-  MetadataUse(LogStore log, KeyRing keys, EntryOpener opener, SkippedEntries skipped) {
+  MetadataUsage(LogStore log, KeyRing keys, EntryDecryptor decryptor, SkippedEntries skipped) {
     super(skipped);
     this.log = log;
     this.keys = keys;
-    this.opener = opener;
+    this.decryptor = decryptor;
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class MetadataUse extends KeyedProjection {
   }
 
   /** What metadata of this size adds for a path. */
-  public static Use use(long bytes, boolean hasValue) {
+  public static Use usage(long bytes, boolean hasValue) {
     return new Use(bytes > 0 && !hasValue ? 1 : 0, 0, bytes, 0);
   }
 
@@ -132,7 +132,7 @@ public final class MetadataUse extends KeyedProjection {
     /** Streams of metadata records that must be counted again. */
     private final Set<Blinded> stale = ConcurrentHashMap.newKeySet();
     /** Maps a secret's stream to that of its metadata record. */
-    private final Map<Blinded, Blinded> notes = new ConcurrentHashMap<>();
+    private final Map<Blinded, Blinded> metadataStreams = new ConcurrentHashMap<>();
     private final NavigableMap<String, Use> byPath = new TreeMap<>();
     /** Sums for the prefixes requested so far. */
     private final Map<String, Use> sums = new HashMap<>();
@@ -144,13 +144,13 @@ public final class MetadataUse extends KeyedProjection {
 
     /** Takes no lock: this runs on the apply thread, after the entry's rows were written. */
     void changed(Header header) {
-      Blinded note = switch (header.kind().subject()) {
+      Blinded stream = switch (header.kind().subject()) {
         case NOTE -> header.stream();
-        case SECRET -> notes.get(header.stream());
+        case SECRET -> metadataStreams.get(header.stream());
         default -> null;
       };
-      if (note != null) {
-        stale.add(note);
+      if (stream != null) {
+        stale.add(stream);
       }
     }
 
@@ -173,49 +173,49 @@ public final class MetadataUse extends KeyedProjection {
     private void refresh() {
       if (!loaded) {
         List<Blinded> all = new ArrayList<>();
-        log.notes(tenant, all::add);
+        log.forEachMetadataRecord(tenant, all::add);
         all.forEach(this::count);
         loaded = true;
       }
-      for (Blinded note : List.copyOf(stale)) {
+      for (Blinded stream : List.copyOf(stale)) {
         // Removed first: a change during the count marks it again.
-        stale.remove(note);
+        stale.remove(stream);
         try {
-          count(note);
+          count(stream);
         } catch (RuntimeException e) {
-          stale.add(note);
+          stale.add(stream);
           throw e;
         }
       }
     }
 
-    private void count(Blinded note) {
-      long sequence = MetadataHead.decode(log.note(tenant, note).orElseThrow());
+    private void count(Blinded stream) {
+      long sequence = MetadataHead.decode(log.note(tenant, stream).orElseThrow());
       Header header = log.requireEntry(sequence).header();
       try {
         Optional<String> path = MetadataFields
-            .path(opener.descriptor(header, payload(sequence, Part.DESCRIPTOR)).getPath());
+            .path(decryptor.descriptor(header, payload(sequence, Part.DESCRIPTOR)).getPath());
         Optional<TenantKeys> own = keys.of(tenant);
         if (path.isPresent() && own.isPresent()) {
           Blinded secret = own.get().stream(Subject.SECRET, path.get());
-          notes.put(secret, note);
-          set(path.get(), use(bytes(MetadataFields.decode(opener.value(header, payload(sequence, Part.VALUE)))),
+          metadataStreams.put(secret, stream);
+          set(path.get(), usage(bytes(MetadataFields.decode(decryptor.value(header, payload(sequence, Part.VALUE)))),
               log.hasValue(tenant, secret)));
         }
       } catch (UnopenableException e) {
         if (!keys.isClosed(tenant) && keys.of(tenant).isPresent()) {
-          leaveOut(header, e);
+          skip(header, e);
         }
       }
     }
 
-    private byte[] payload(long sequence, Part part) throws UnopenableException {
-      return log.payload(sequence, part).orElseThrow(() -> new UnopenableException("the payload was removed"));
+    private byte[] payload(long sequence, Part type) throws UnopenableException {
+      return log.payload(sequence, type).orElseThrow(() -> new UnopenableException("the payload was removed"));
     }
 
-    private void set(String path, Use use) {
-      Use old = byPath.put(path, use);
-      Use change = use.minus(old == null ? Use.NONE : old);
+    private void set(String path, Use usage) {
+      Use old = byPath.put(path, usage);
+      Use change = usage.minus(old == null ? Use.NONE : old);
       Consumer<String> add = prefix -> sums.computeIfPresent(prefix, (_, sum) -> sum.plus(change));
       add.accept("");
       for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {

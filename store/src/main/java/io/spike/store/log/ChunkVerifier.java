@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Verifies the chunks of a backup in order, without retaining them and without a key. They must be consistent with each
  * other, and their entries must match the log's newest signed checkpoint. Not thread-safe.
  */
-public final class PartsCheck {
+public final class ChunkVerifier {
 
   private static final byte[] CLUSTER = Keys.head(0, Subject.CLUSTER, Blinded.NONE);
   private static final byte[] LOG = Keys.head(0, Subject.LOG, Blinded.NONE);
@@ -34,7 +34,7 @@ public final class PartsCheck {
     return node == null || node.index() != index ? null : node.hash();
   });
   private byte @Nullable [] backup;
-  private long parts;
+  private long chunks;
   private long entries;
   private @Nullable Cluster cluster;
   private LogHead head = LogHead.EMPTY;
@@ -46,23 +46,23 @@ public final class PartsCheck {
    * @throws DamagedException if it does not follow the previous one or contradicts the checkpoint; the message is one
    *     clause
    */
-  public void take(LogPart part) throws DamagedException {
-    if (state != null || part.number() != parts || backup != null && !Arrays.equals(backup, part.backup())) {
-      throw damaged("chunk " + part.number() + " is out of order");
+  public void accept(LogPart chunk) throws DamagedException {
+    if (state != null || chunk.number() != chunks || backup != null && !Arrays.equals(backup, chunk.backup())) {
+      throw damaged("chunk " + chunk.number() + " is out of order");
     }
-    backup = part.backup();
-    parts++;
+    backup = chunk.backup();
+    chunks++;
     try {
-      part.rows().forEach(this::take);
-      if (part.isLast()) {
-        end(LogState.decode(part.state()));
+      chunk.rows().forEach(this::accept);
+      if (chunk.isLast()) {
+        end(LogState.decode(chunk.state()));
       }
     } catch (IllegalArgumentException | IllegalStateException | BufferUnderflowException e) {
-      throw new DamagedException("chunk " + part.number() + " has invalid content: " + e.getMessage(), e);
+      throw new DamagedException("chunk " + chunk.number() + " has invalid content: " + e.getMessage(), e);
     }
   }
 
-  private void take(Change row) {
+  private void accept(Change row) {
     byte[] value = row.value() == null ? new byte[0] : row.value();
     if (row.family() == Family.HEADS && Arrays.equals(row.key(), CLUSTER)) {
       cluster = Cluster.decode(value);

@@ -14,7 +14,7 @@ import java.util.function.LongUnaryOperator;
  * Counts the usage of all tenants from the heads of their secrets and policies. Runs once, at the entry that starts
  * incremental tracking, so that older logs also get the same counts on all nodes.
  */
-final class UseCount {
+final class UsageCount {
 
   private final Map<Integer, Use> found = new TreeMap<>();
   private final LongUnaryOperator valueBytes;
@@ -22,7 +22,7 @@ final class UseCount {
   private long[] values = new long[1024];
   private int count;
 
-  private UseCount(LongUnaryOperator valueBytes) {
+  private UsageCount(LongUnaryOperator valueBytes) {
     this.valueBytes = valueBytes;
   }
 
@@ -32,18 +32,18 @@ final class UseCount {
    * @param valueBytes returns the size of an entry's value
    */
   static Map<Integer, Use> of(Transaction rows, LongUnaryOperator valueBytes) {
-    UseCount use = new UseCount(valueBytes);
-    rows.heads(use::take);
-    use.settle();
+    UsageCount use = new UsageCount(valueBytes);
+    rows.heads(use::count);
+    use.finishTenant();
     return use.found;
   }
 
-  private void take(byte[] key, byte[] head) {
+  private void count(byte[] key, byte[] head) {
     ByteBuffer in = ByteBuffer.wrap(key);
     int of = in.getInt();
     int subject = Byte.toUnsignedInt(in.get());
     if (of != tenant) {
-      settle();
+      finishTenant();
       tenant = of;
     }
     if (subject == Subject.SECRET.code()) {
@@ -51,7 +51,7 @@ final class UseCount {
       int before = count;
       secret.versions().stream().filter(Secret.Version::hasValue).forEach(version -> add(version.sequence()));
       add(new Use(count > before ? 1 : 0, count - before, 0, 0));
-    } else if (subject == Subject.POLICY.code() && Policy.decode(head).inForce()) {
+    } else if (subject == Subject.POLICY.code() && Policy.decode(head).isActive()) {
       add(new Use(0, 0, 0, 1));
     }
   }
@@ -62,7 +62,7 @@ final class UseCount {
   }
 
   /** Reads in entry order, for locality. */
-  private void settle() {
+  private void finishTenant() {
     Arrays.sort(values, 0, count);
     long bytes = 0;
     for (int i = 0; i < count; i++) {
