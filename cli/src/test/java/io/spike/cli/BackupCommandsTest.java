@@ -51,7 +51,7 @@ class BackupCommandsTest {
           List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), NODE));
       store.unsealing().unseal(key.duplicate());
       apply(store, store.control().distributed(NODE, 1));
-      while (!store.backups().possible()) {
+      while (!store.backups().isSupported()) {
         apply(store, store.control().featureLevel(NODE));
       }
       ByteArrayOutputStream file = new ByteArrayOutputStream();

@@ -12,7 +12,7 @@ import io.spike.api.wire.AuditCodecs;
 import io.spike.cli.audit.TestAuditLog;
 import io.spike.cli.line.ExitCode;
 import io.spike.client.audit.ProvenQuery;
-import io.spike.store.index.OperationWords;
+import io.spike.store.index.OperationNames;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,7 +95,7 @@ class RecomputedFindingsTest {
     for (String login : logins) {
       cases.add(new AuditQuery(null, "", "", "", "", "", "", "", "", null, null, 4, 0, "", 0, "", login));
     }
-    for (String operation : OperationWords.all()) {
+    for (String operation : OperationNames.all()) {
       cases.add(new AuditQuery(null, "", "", "", operation, "", "", "", "", null, null, 4, 0, "", 0, ""));
     }
     for (int i = 0; i < 150; i++) {

@@ -38,7 +38,7 @@ final class DevAs implements DevVerb {
 
   private static int run(List<String> command, DevFile cluster, String socket, PrintWriter err) {
     ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-    CallersEnvironment.giveBack(builder.environment());
+    CallersEnvironment.restore(builder.environment());
     builder.environment().putAll(DevEnv.variables(cluster));
     builder.environment().keySet().removeAll(SvidConfig.FILE_VARIABLES);
     builder.environment().remove(ActiveContext.TOKEN);

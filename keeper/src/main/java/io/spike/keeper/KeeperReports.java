@@ -37,7 +37,7 @@ final class KeeperReports {
   }
 
   /** Continues the counts of an earlier instance for the same Keepers. */
-  synchronized void countOnFrom(KeeperReports before) {
+  synchronized void inheritCounts(KeeperReports before) {
     List<KeeperReport> counted = before.reports;
     reports = reports.stream()
         .map(report -> report.withWrongShards(report.wrongShards() + counted.get(report.index() - 1).wrongShards()))

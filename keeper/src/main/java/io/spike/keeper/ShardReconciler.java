@@ -83,7 +83,7 @@ public final class ShardReconciler implements AutoCloseable {
    *
    * @param threshold k of both sets
    */
-  public static Optional<String> faultOfTwoDeals(KeeperClient keepers, int threshold) throws InterruptedException {
+  public static Optional<String> findRotationRisk(KeeperClient keepers, int threshold) throws InterruptedException {
     if (keepers.size() >= 2 * threshold - 1) {
       return Optional.empty();
     }
@@ -104,8 +104,8 @@ public final class ShardReconciler implements AutoCloseable {
    * Continues the wrong-shard counts of an earlier reconciler for the same Keepers, so that they survive the steps of a
    * rotation.
    */
-  public void countOnFrom(ShardReconciler before) {
-    reports.countOnFrom(before.reports);
+  public void inheritCounts(ShardReconciler before) {
+    reports.inheritCounts(before.reports);
   }
 
   /** The latest report of each Keeper, index 1 first; never blocks. */

@@ -12,7 +12,7 @@ import io.spike.identity.http.MtlsRequest;
 import io.spike.identity.http.MtlsServer;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -101,7 +101,7 @@ final class FakeNexus implements AutoCloseable {
     encrypted.get(bytes);
     try {
       return Optional.of(Crypto.decrypt(candidate, new byte[0], bytes, 0));
-    } catch (UnopenableException _) {
+    } catch (DecryptionException _) {
       return Optional.empty();
     }
   }

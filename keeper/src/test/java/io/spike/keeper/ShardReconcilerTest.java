@@ -135,9 +135,9 @@ class ShardReconcilerTest {
   void rotationIsRejectedIfSingleSlotKeepersRiskKey() throws Exception {
     var single = fixture.manage(new SingleSlotKeeper(fixture));
     var mixed = fixture.client(fixture.nexus(), List.of(single.address(), KeeperFixture.address(keepers.get(1)), KeeperFixture.unusedAddress()));
-    assertThat(ShardReconciler.faultOfTwoDeals(mixed, 2)).as("2k - 1 Keepers").isEmpty();
-    assertThat(ShardReconciler.faultOfTwoDeals(client, 3)).as("two slots each").isEmpty();
-    assertThat(ShardReconciler.faultOfTwoDeals(mixed, 3))
+    assertThat(ShardReconciler.findRotationRisk(mixed, 2)).as("2k - 1 Keepers").isEmpty();
+    assertThat(ShardReconciler.findRotationRisk(client, 3)).as("two slots each").isEmpty();
+    assertThat(ShardReconciler.findRotationRisk(mixed, 3))
         .hasValue("Keepers 1, 3 are unreachable or cannot hold two shards at"
             + " once; with a threshold of 3 of 3 shards, a rotation could lose the root key");
   }
@@ -187,7 +187,7 @@ class ShardReconcilerTest {
       assertThat(reconciler.wrongShards()).as("reported even after the repair").containsExactly(
           "Keeper 2 at " + client.address(2) + " returned a wrong shard once");
       try (var next = newReconciler()) {
-        next.countOnFrom(reconciler);
+        next.inheritCounts(reconciler);
         client.contribute(2, shareSet.shards(key).get(2).value(), false);
         assertThat(next.inspect()).isTrue();
         assertThat(next.wrongShards()).as("counts carry over").containsExactly(

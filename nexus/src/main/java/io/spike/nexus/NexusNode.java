@@ -167,9 +167,9 @@ public final class NexusNode implements AutoCloseable {
     // Raft, and the readers and writers that use it.
     Comparisons comparisons = new Comparisons(self.name(), () -> raft().members(),
         ThreadLocalRandom.current().nextLong(), () -> store.state().raft().index());
-    store.log().compareWith(comparisons::reached);
+    store.log().setComparisonListener(comparisons::reached);
     TransferCandidates candidates = new TransferCandidates(
-        peer -> NodeStatus.decode(peer.facts()).fitness(config.zones().leading()));
+        peer -> NodeStatus.decode(peer.status()).fitness(config.zones().leading()));
     raft = parts.add(RaftNode.start(settings, store.replica(), identity,
         config.roles()::isNexus, () -> state.facts().encode(), candidates));
     state.historyOf(raft);
@@ -196,7 +196,7 @@ public final class NexusNode implements AutoCloseable {
     UnsealLoop unsealing = parts.add(new UnsealLoop(store, reader, collector));
     HoldersShards holders = parts.add(new HoldersShards(store, raft, reader, writer, id));
     Restoration restoration = parts.add(new Restoration(store, raft, reader, writer, holders));
-    raft.doTasks(request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.doTask(request));
+    raft.setTaskHandler(request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.doTask(request));
 
     // Periodic tasks.
     parts.add(new CheckpointTask(store, raft, clock, id));

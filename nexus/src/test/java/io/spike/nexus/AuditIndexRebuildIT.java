@@ -44,7 +44,7 @@ class AuditIndexRebuildIT {
 
   /** The index is private to this test, so nothing else feeds it. */
   private static void feed(AuditIndex index, EventStore store, long to) {
-    index.take(store.log().withParts(index.position() + 1, to));
+    index.apply(store.log().withPayloads(index.position() + 1, to));
   }
 
   private static AuditPage query(AuditTrail trail, TestCluster cluster) throws Exception {

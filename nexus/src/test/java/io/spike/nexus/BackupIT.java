@@ -49,7 +49,7 @@ class BackupIT {
   void emptyClusterRestoresBackupAndReshardsRootKey(TestCluster old)
       throws Exception {
     write(old, "backup/db", "before");
-    TestCluster.await("a backup is possible", () -> old.node(0).store().backups().possible());
+    TestCluster.await("a backup is possible", () -> old.node(0).store().backups().isSupported());
     Answer saved = old.client(old.follower(), TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
     assertThat(saved.status()).isEqualTo(200);
     List<byte[]> chunks = new ArrayList<>();
@@ -138,7 +138,7 @@ class BackupIT {
   @Test
   void localDiskFailureReturns503() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
-      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().possible());
+      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().isSupported());
       Files.delete(data.resolve("nexus-1/backup"));
       Answer response = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
       assertThat(response.status()).isEqualTo(503);
@@ -152,7 +152,7 @@ class BackupIT {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     Path survivor = data.resolve("nexus-2");
     try (TestCluster cluster = TestCluster.ready(data, 2)) {
-      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().possible());
+      TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().isSupported());
       write(cluster, "backup/last", "acknowledged");
       assertThatThrownBy(() -> SurvivorBackup.write(survivor, file)).hasMessageContaining("stop it first");
       List<byte[]> shards = shards(cluster);

@@ -156,7 +156,7 @@ class CipherRotationIT {
     List<Future<Answer>> waiting = new ArrayList<>();
     List<byte[]> old = encrypt(leader);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      cluster.node(lagging).store().log().standingStill(() -> {
+      cluster.node(lagging).store().log().withApplyPaused(() -> {
         try {
           assertThat(rotate(leader, "").status()).isEqualTo(200);
           for (byte[] blob : encrypt(leader)) {

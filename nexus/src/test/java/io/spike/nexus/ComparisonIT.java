@@ -150,7 +150,7 @@ class ComparisonIT {
 
   private static void whileApplyPaused(TestCluster cluster, int index, Runnable work) {
     LogStore log = cluster.node(index).store().log();
-    log.standingStill(() -> {
+    log.withApplyPaused(() -> {
       work.run();
       return log;
     });

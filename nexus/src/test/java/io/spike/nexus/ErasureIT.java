@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
 import io.spike.store.entry.Event;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.node.NodeEvent;
 import io.spike.store.secret.Secret;
 import java.io.IOException;
@@ -139,7 +139,7 @@ class ErasureIT {
 
   private static byte[] stored(EventStore store, String path, long version) {
     Secret.Version found = store.secrets().find(0, path).orElseThrow().version(version).orElseThrow();
-    return store.log().payload(found.sequence(), Part.VALUE).orElseThrow();
+    return store.log().payload(found.sequence(), PayloadType.VALUE).orElseThrow();
   }
 
   private static boolean isIn(Path root, byte[] bytes) throws IOException {

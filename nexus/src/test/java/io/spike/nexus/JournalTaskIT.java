@@ -57,7 +57,7 @@ class JournalTaskIT {
 
   private static List<AccessRecord> recorded(EventStore store) {
     return LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
-        .flatMap(entry -> store.accesses().in(entry).stream()).toList();
+        .flatMap(entry -> store.accesses().recordsIn(entry).stream()).toList();
   }
 
   private static void awaitNumber(EventStore store, int tenant, long number) {

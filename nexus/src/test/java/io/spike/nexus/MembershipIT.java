@@ -122,7 +122,7 @@ class MembershipIT {
       put(cluster, other, "after");
       EventStore store = cluster.shown();
       assertThat(LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
-          .flatMap(entry -> store.accesses().in(entry).stream()).filter(record -> record.path().equals("read"))
+          .flatMap(entry -> store.accesses().recordsIn(entry).stream()).filter(record -> record.path().equals("read"))
           .mapToLong(AccessRecord::count).sum()).isGreaterThanOrEqualTo(served.get());
     }
   }

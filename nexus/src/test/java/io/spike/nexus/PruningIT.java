@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -43,13 +43,13 @@ class PruningIT {
       cluster.passes(Duration.ofDays(2));
       put(cluster, client, "other");
       EventStore store = cluster.node(0).store();
-      TestCluster.await("the old value is gone", () -> !store.log().holds(old, Part.VALUE));
-      TestCluster.await("the old access records are gone", () -> !store.log().holds(oldRecord, Part.VALUE));
-      assertThat(store.log().holds(recentRecord, Part.VALUE)).isTrue();
+      TestCluster.await("the old value is gone", () -> !store.log().hasPayload(old, PayloadType.VALUE));
+      TestCluster.await("the old access records are gone", () -> !store.log().hasPayload(oldRecord, PayloadType.VALUE));
+      assertThat(store.log().hasPayload(recentRecord, PayloadType.VALUE)).isTrue();
       assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"\",\"denials\":-1}").header("X-Spike-Message"))
           .isEqualTo("the retention periods 'answers' and 'denials' must be a number of days from 0 to 36500");
-      assertThat(store.log().holds(kept, Part.VALUE)).as("hidden for two days").isTrue();
-      assertThat(store.log().holds(later, Part.VALUE)).isTrue();
+      assertThat(store.log().hasPayload(kept, PayloadType.VALUE)).as("hidden for two days").isTrue();
+      assertThat(store.log().hasPayload(later, PayloadType.VALUE)).isTrue();
     }
   }
 

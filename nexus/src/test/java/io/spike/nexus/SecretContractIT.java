@@ -534,7 +534,7 @@ class SecretContractIT {
     String name = MetadataFields.name(secret.name);
     new Writer(node.store(), node.raft()::submit, Instant::now).write(
         new KvCaller(cluster, node, node.raft()::submit, () -> {}).call(Operation.SECRET_PUT, secret.path), tenant,
-        Mutation.of(name, new MetadataCommand.WriteNote(node.store().metadata().sequence(tenant, name)), content));
+        Mutation.of(name, new MetadataCommand.WriteMetadata(node.store().metadata().sequence(tenant, name)), content));
   }
 
   @Test

@@ -12,8 +12,8 @@ import io.spike.store.checkpoint.SignedCheckpoint;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.merkle.Proofs;
 import io.spike.store.merkle.TreeHash;
 import java.io.IOException;
@@ -61,10 +61,10 @@ class TenantErasureIT {
     List<byte[]> traces = new ArrayList<>();
     for (long sequence = 1; sequence <= store.state().sequence(); sequence++) {
       Header header = store.log().requireEntry(sequence).header();
-      for (PartInfo info : header.parts()) {
-        byte[] stored = store.log().payload(sequence, info.part()).orElse(new byte[0]);
-        if (info.part() == Part.KEYS && stored.length > 0) {
-          for (WrappedKey key : WrappedKey.decode(Payload.openClear(Part.KEYS, info.commitment(), stored))) {
+      for (PayloadInfo info : header.payloads()) {
+        byte[] stored = store.log().payload(sequence, info.type()).orElse(new byte[0]);
+        if (info.type() == PayloadType.KEYS && stored.length > 0) {
+          for (WrappedKey key : WrappedKey.decode(Payload.openClear(PayloadType.KEYS, info.commitment(), stored))) {
             if (key.tenant() == tenant) {
               traces.add(key.encrypted());
             }
@@ -104,7 +104,7 @@ class TenantErasureIT {
       assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/gone/a\"}").status()).isEqualTo(410);
       assertThat(pilot.post(SECRETS, "{\"path\":\"tenants/gone/a\",\"values\":{}}").body()).contains("tenant_erased");
       TestCluster.await("the erasure is certified",
-          () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.life().certified() != 0));
+          () -> store.state().tenants().values().stream().anyMatch(tenant -> tenant.lifecycle().certified() != 0));
 
       assertThat(countInFiles(gone)).isZero();
       assertThat(countInFiles(kept)).isEqualTo(kept.size());

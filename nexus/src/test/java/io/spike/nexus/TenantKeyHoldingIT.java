@@ -121,7 +121,7 @@ class TenantKeyHoldingIT {
       for (int i = 0; i < 3; i++) {
         EventStore store = cluster.node(i).store();
         if (!store.unsealing().isUnsealed() || store.state().tenants().values().stream().noneMatch(Tenant::isHeld)
-            || !store.tenantHolders().lacking().isEmpty()) {
+            || !store.tenantHolders().missingKeys().isEmpty()) {
           return false;
         }
       }

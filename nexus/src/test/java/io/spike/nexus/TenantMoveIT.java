@@ -25,14 +25,14 @@ import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.secret.RequestDigest;
 import io.spike.nexus.secret.VersionSelection;
 import io.spike.store.EventStore;
-import io.spike.store.TenantParts;
+import io.spike.store.TenantChunks;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.Origin;
-import io.spike.store.move.TenantPart;
+import io.spike.store.move.TenantChunk;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
 import io.spike.store.tenant.TenantPath;
@@ -268,8 +268,8 @@ class TenantMoveIT {
     }
     EventStore target = targetCluster.node(0).store();
     TestCluster.await("the retention is applied",
-        () -> target.log().retention(target.tenants().number("retained").orElseThrow()).answers() == 30);
-    assertThat(target.log().retention(target.tenants().number("retained").orElseThrow()).denials()).isEqualTo(90);
+        () -> target.log().retention(target.tenants().number("retained").orElseThrow()).accessDays() == 30);
+    assertThat(target.log().retention(target.tenants().number("retained").orElseThrow()).denialDays()).isEqualTo(90);
 
     // The other way round, so that the shared cluster gets no tenant with a held key.
     try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
@@ -278,7 +278,7 @@ class TenantMoveIT {
     }
     TestCluster.await("the tenant is open under its own key",
         () -> target.state().tenants().values().stream().anyMatch(Tenant::isHeld)
-            && target.tenantHolders().lacking().isEmpty());
+            && target.tenantHolders().missingKeys().isEmpty());
     post(to, "/v1/secrets/mounts", "{\"tenant\":\"retained\",\"path\":\"kv\",\"folder\":\"kv\"}");
     String back = line(from, "/v1/tenants/import-key");
     TenantExportAnswer last = exportChunk(to, "retained", back, "");
@@ -323,7 +323,7 @@ class TenantMoveIT {
       assertThat(losses(importChunks(to, export(from, "old", line(to, "/v1/tenants/import-key")), "", false)))
           .containsExactly("audit retention");
       EventStore store = destination.node(0).store();
-      assertThat(store.log().retention(store.tenants().number("old").orElseThrow()).answers()).isZero();
+      assertThat(store.log().retention(store.tenants().number("old").orElseThrow()).accessDays()).isZero();
     }
   }
 
@@ -334,9 +334,9 @@ class TenantMoveIT {
   @Test
   void importSkipsLimitsOfInvalidScopes(TestCluster source) throws Exception {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
-    TenantParts from = source.node(0).store().tenantParts();
+    TenantChunks from = source.node(0).store().tenantChunks();
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
-    try (TenantPart chunk = new TenantPart(
+    try (TenantChunk chunk = new TenantChunk(
         from.origin("misparted", source.node(0).store().state().sequence(), new byte[Origin.FILE]), 0, true,
         TenantDescription.NONE, new byte[0], List.of(), List.of(), TenantSettings.NONE,
         new TreeMap<>(Map.of("", limits, "a/", limits, "team-a", limits, "x".repeat(500), limits)), new byte[0])) {
@@ -509,10 +509,10 @@ class TenantMoveIT {
 
   /** A chunk that the operator of another cluster could forge. */
   private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
-    TenantParts chunks = source.shown().tenantParts();
-    try (TenantPart chunk = new TenantPart(chunks.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
+    TenantChunks chunks = source.shown().tenantChunks();
+    try (TenantChunk chunk = new TenantChunk(chunks.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
         TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {
-      return chunks.encrypt(chunk, targetCluster.shown().tenantParts().importKey());
+      return chunks.encrypt(chunk, targetCluster.shown().tenantChunks().importKey());
     }
   }
 

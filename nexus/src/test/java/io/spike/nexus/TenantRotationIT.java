@@ -10,7 +10,7 @@ import io.spike.nexus.seal.TenantRotations;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.codec.ProposalReader;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Proposal;
@@ -123,7 +123,7 @@ class TenantRotationIT {
 
   private static byte[] withDamagedValue(byte[] proposal) {
     Proposal read = ProposalReader.decode(ByteString.copyFrom(proposal)).orElseThrow();
-    byte[] value = read.commands().getFirst().part(Part.VALUE).orElseThrow().stored();
+    byte[] value = read.commands().getFirst().payload(PayloadType.VALUE).orElseThrow().stored();
     value[value.length - 1] ^= 1;
     return read.encode();
   }

@@ -238,7 +238,7 @@ class WatchRouteIT {
     TestCluster.await("all nodes have the key", () -> IntStream.range(0, 3).allMatch(i -> {
       EventStore store = cluster.node(i).store();
       return store.state().tenants().values().stream().anyMatch(Tenant::isHeld)
-          && store.tenantHolders().lacking().isEmpty();
+          && store.tenantHolders().missingKeys().isEmpty();
     }));
   }
 

@@ -207,7 +207,7 @@ final class NodeComponents {
     leaderWatch = new LeaderWatch(self, members, group, () -> candidates.mayLead(reports.own(settings.self())),
         executor, timer);
     selfCheck = new SelfCheck(settings, directory.log(), group, new ClockSkewTransfer(clocks, candidates, settings.self()),
-        () -> peers(ClockGuard.LONGEST_ROUND), candidate -> transfer.to(candidate, TRANSFER_ON_CLOSE), snapshots,
+        () -> peers(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.to(candidate, TRANSFER_ON_CLOSE), snapshots,
         install, joining, () -> closing);
     rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group, members,
         newcomers,
@@ -258,7 +258,7 @@ final class NodeComponents {
       throw RatisServers.startFailure(settings, directory, e);
     }
     selfCheck.copyMetaFiles();
-    members.configured(group.members());
+    members.onConfiguration(group.members());
     leaderWatch.start();
     timer.scheduleWithFixedDelay(waiters::expire, 20, 20, TimeUnit.MILLISECONDS);
     timer.scheduleWithFixedDelay(submitter::expire, 20, 20, TimeUnit.MILLISECONDS);

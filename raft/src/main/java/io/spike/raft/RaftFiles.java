@@ -55,12 +55,12 @@ public final class RaftFiles {
    * otherwise a number that changes whenever more files arrive. Persists across restarts until {@link
    * #inheritanceErased}; never blocks.
    */
-  public long inherited() {
+  public long lastInheritance() {
     return inheritance.newest();
   }
 
   /**
-   * Records that the files received up to the time {@link #inherited} returned {@code seen} have been purged. Does
+   * Records that the files received up to the time {@link #lastInheritance} returned {@code seen} have been purged. Does
    * nothing if more arrived since.
    */
   public void inheritanceErased(long seen) throws IOException {

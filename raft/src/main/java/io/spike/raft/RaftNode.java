@@ -208,7 +208,7 @@ public final class RaftNode implements AutoCloseable {
    * @return one sentence on why it was refused; empty if it is done or in progress. Fails with {@link
    *     UnavailableException}
    */
-  public CompletableFuture<Optional<String>> order(MembershipRequest request, Instant deadline) {
+  public CompletableFuture<Optional<String>> changeMembership(MembershipRequest request, Instant deadline) {
     return components.submitter.run(Deadline.at(deadline), limit -> sendToLeader(request, limit), components.proposals::isRetryable)
         .thenApply(response -> Optional.of(new String(response, StandardCharsets.UTF_8)).filter(why -> !why.isEmpty()));
   }
@@ -221,7 +221,7 @@ public final class RaftNode implements AutoCloseable {
     }
     return client == null
         ? CompletableFuture.failedFuture(new UnavailableException(Reason.NO_LEADER, "no leader is known"))
-        : client.ask(PeerRpc.Kind.MEMBERSHIP, request.encode(), limit);
+        : client.send(PeerRpc.Kind.MEMBERSHIP, request.encode(), limit);
   }
 
   /**
@@ -236,28 +236,28 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Sets the handler for other nodes' {@link #askOthers} requests, which get no response until then.
+   * Sets the handler for other nodes' {@link #broadcast} requests, which get no response until then.
    *
    * @param handler must not block; if it throws, the exception is logged and the caller gets no response
    */
-  public void answerOthers(UnaryOperator<byte[]> handler) {
+  public void setBroadcastHandler(UnaryOperator<byte[]> handler) {
     components.applicationRpc.setBroadcastHandler(handler);
   }
 
   /**
    * Broadcasts an application request to all other members and returns the responses that arrive in time. Never fails.
    */
-  public CompletableFuture<List<byte[]>> askOthers(byte[] request, Duration timeout) {
+  public CompletableFuture<List<byte[]>> broadcast(byte[] request, Duration timeout) {
     return components.applicationRpc.broadcast(request, timeout);
   }
 
   /**
-   * Sets the handler for other nodes' {@link #ask} tasks, which are refused until then.
+   * Sets the handler for other nodes' {@link #runTask} tasks, which are refused until then.
    *
    * @param handler runs on its own thread and may block; if it throws, the exception is logged and the outcome is unknown
    *     to the caller
    */
-  public void doTasks(UnaryOperator<byte[]> handler) {
+  public void setTaskHandler(UnaryOperator<byte[]> handler) {
     components.applicationRpc.setTaskHandler(handler);
   }
 
@@ -267,7 +267,7 @@ public final class RaftNode implements AutoCloseable {
    *
    * @param peer its name; {@link IllegalArgumentException} if it is not another member
    */
-  public CompletableFuture<byte[]> ask(String peer, byte[] task, Duration timeout) {
+  public CompletableFuture<byte[]> runTask(String peer, byte[] task, Duration timeout) {
     return components.applicationRpc.runTask(peer, task, timeout);
   }
 
@@ -346,9 +346,9 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /** For tests: how many proposals to this peer were abandoned. */
-  int givenUp(String peer) {
+  int abandonedProposals(String peer) {
     PeerClient client = components.members.client(peer);
-    return client == null ? 0 : client.givenUp();
+    return client == null ? 0 : client.abandonedProposals();
   }
 
   /** For tests: the dead-leader detector. */

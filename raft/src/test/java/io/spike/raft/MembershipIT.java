@@ -32,7 +32,7 @@ class MembershipIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static String changeMembership(TestCluster cluster, String node, MembershipRequest.Kind kind, String name) {
-    return cluster.node(node).order(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
+    return cluster.node(node).changeMembership(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
   }
 
   /**
@@ -146,7 +146,7 @@ class MembershipIT {
       try (DevSvidSource identity = cluster.identify(name);
           PeerBroadcast broadcast = new PeerBroadcast(settings, settings.members(), identity, TestCluster::isNode,
               null)) {
-        assertThat(broadcast.ask(PeerRpc.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerBroadcast.Answer::granted);
+        assertThat(broadcast.request(PeerRpc.Kind.ANNOUNCE, old)).hasSize(2).allMatch(PeerBroadcast.Response::granted);
       }
       assertThat(others).allSatisfy(other -> assertThat(cluster.node(other).addressOf(name)).isEqualTo(here));
     }

@@ -25,12 +25,12 @@ class PeerRequestsIT {
       List<String> others = cluster.names().stream().filter(name -> !name.equals(sender)).toList();
       assertThat(broadcast(cluster, sender)).describedAs("no peer has a handler yet").isEmpty();
       for (String other : others) {
-        cluster.node(other).answerOthers(request -> (other + " heard " + text(request)).getBytes(
+        cluster.node(other).setBroadcastHandler(request -> (other + " heard " + text(request)).getBytes(
             StandardCharsets.UTF_8));
       }
       assertThat(broadcast(cluster, sender)).containsExactlyInAnyOrder(others.get(0) + " heard hello",
           others.get(1) + " heard hello");
-      cluster.node(others.get(0)).answerOthers(_ -> {
+      cluster.node(others.get(0)).setBroadcastHandler(_ -> {
         throw new IllegalArgumentException("malformed request");
       });
       assertThat(broadcast(cluster, sender)).containsExactly(others.get(1) + " heard hello");
@@ -45,23 +45,23 @@ class PeerRequestsIT {
       String sender = cluster.leader();
       List<String> others = cluster.names().stream().filter(name -> !name.equals(sender)).toList();
       byte[] task = "work".getBytes(StandardCharsets.UTF_8);
-      assertThatThrownBy(() -> cluster.node(sender).ask(others.get(0), task, TIMEOUT).join())
+      assertThatThrownBy(() -> cluster.node(sender).runTask(others.get(0), task, TIMEOUT).join())
           .hasRootCauseInstanceOf(UnavailableException.class).hasMessageContaining("is still starting");
-      cluster.node(others.get(0)).doTasks(work -> (text(work) + " done").getBytes(StandardCharsets.UTF_8));
-      assertThat(text(cluster.node(sender).ask(others.get(0), task, TIMEOUT).join())).isEqualTo("work done");
-      cluster.node(others.get(0)).doTasks(_ -> {
+      cluster.node(others.get(0)).setTaskHandler(work -> (text(work) + " done").getBytes(StandardCharsets.UTF_8));
+      assertThat(text(cluster.node(sender).runTask(others.get(0), task, TIMEOUT).join())).isEqualTo("work done");
+      cluster.node(others.get(0)).setTaskHandler(_ -> {
         throw new IllegalStateException("not today");
       });
-      assertThatThrownBy(() -> cluster.node(sender).ask(others.get(0), task, TIMEOUT).join())
+      assertThatThrownBy(() -> cluster.node(sender).runTask(others.get(0), task, TIMEOUT).join())
           .rootCause().isInstanceOfSatisfying(UnavailableException.class,
               e -> assertThat(e.outcomeUnknown()).isTrue());
-      assertThatThrownBy(() -> cluster.node(sender).ask("nobody", task, TIMEOUT))
+      assertThatThrownBy(() -> cluster.node(sender).runTask("nobody", task, TIMEOUT))
           .isInstanceOf(IllegalArgumentException.class);
     }
   }
 
   private static List<String> broadcast(TestCluster cluster, String sender) {
-    return cluster.node(sender).askOthers("hello".getBytes(StandardCharsets.UTF_8), TIMEOUT).join().stream()
+    return cluster.node(sender).broadcast("hello".getBytes(StandardCharsets.UTF_8), TIMEOUT).join().stream()
         .map(PeerRequestsIT::text).toList();
   }
 

@@ -92,7 +92,7 @@ class ReplacementIT {
       assertThat(cluster.replica(name).requests()).isEqualTo(cluster.replica(leader).requests());
       assertThat(cluster.read(name)).isEqualTo(written);
       assertThat(generation(cluster, leader, name)).isEqualTo(1);
-      assertThat(cluster.node(name).files().inherited()).isNotZero();
+      assertThat(cluster.node(name).files().lastInheritance()).isNotZero();
       assertThat(nodeFile(directory, name, "raft.replaced/current")).isDirectory();
       assertThat(nodeFile(directory, name, "store.replaced")).isDirectory();
       assertThat(nodeFile(directory, name, "raft/owner")).content().contains("node " + name + "\ngeneration 1\n");

@@ -190,7 +190,7 @@ class ReplicationIT {
       for (PeerReport report : reports) {
         assertThat(report.reachable()).isEqualTo(!report.id().equals(gone));
         if (report.reachable()) {
-          assertThat(new String(report.facts(), StandardCharsets.UTF_8)).isEqualTo(report.id());
+          assertThat(new String(report.status(), StandardCharsets.UTF_8)).isEqualTo(report.id());
           assertThat(report.role()).isEqualTo(report.id().equals(leader) ? Role.LEADER : Role.FOLLOWER);
           assertThat(Duration.between(Instant.ofEpochSecond(0, report.clock()), Instant.now()))
               .isLessThan(Duration.ofMinutes(1));

@@ -101,7 +101,7 @@ class TransferIT {
       cluster.crash(dead);
       assertThat(
           cluster.node(leader)
-              .order(new MembershipRequest(MembershipRequest.Kind.LEAD, dead, false), TestCluster.soon()).join())
+              .changeMembership(new MembershipRequest(MembershipRequest.Kind.LEAD, dead, false), TestCluster.soon()).join())
           .hasValueSatisfying(reason -> assertThat(reason).contains(dead + " is unreachable"));
     }
   }

@@ -26,7 +26,7 @@ class WireTest {
     assertThat(PeerRpc.id(request)).isEqualTo(77);
     assertThat(PeerRpc.kind(request)).isEqualTo(PeerRpc.Kind.PROPOSE);
     assertThat(PeerRpc.content(request)).containsExactly(1, 2, 3);
-    assertThat(PeerRpc.result(PeerRpc.answer(77, PeerRpc.Status.OK, new byte[]{9}))).containsExactly(9);
+    assertThat(PeerRpc.result(PeerRpc.response(77, PeerRpc.Status.OK, new byte[]{9}))).containsExactly(9);
     assertThatThrownBy(() -> PeerRpc.result(
         PeerRpc.refusal(1, new UnavailableException(Reason.UNKNOWN_OUTCOME, true, "lost it"))))
         .isInstanceOfSatisfying(UnavailableException.class, e -> {
@@ -48,7 +48,7 @@ class WireTest {
     assertThat(report.term()).isEqualTo(5);
     assertThat(report.role()).isEqualTo(Role.CANDIDATE);
     assertThat(report.applied()).isEqualTo(-1);
-    assertThat(report.facts()).containsExactly(7);
+    assertThat(report.status()).containsExactly(7);
     assertThatThrownBy(() -> SelfReport.decode(new byte[5])).isInstanceOf(IllegalArgumentException.class);
   }
 
@@ -68,10 +68,10 @@ class WireTest {
   @Test
   void jointConfigurationNeedsBothMajorities() {
     Voters joint = new Voters(Set.of("a", "b", "c"), Set.of("a", "d", "e"));
-    assertThat(joint.majority(Set.of("a", "b"))).isFalse();
-    assertThat(joint.majority(Set.of("a", "b", "d"))).isTrue();
-    assertThat(new Voters(Set.of("a", "b", "c"), Set.of()).majority(Set.of("a"))).isFalse();
-    assertThat(new Voters(Set.of("a", "b"), Set.of()).majority(Set.of("a"))).isFalse();
-    assertThat(new Voters(Set.of("a"), Set.of()).majority(Set.of("a"))).isTrue();
+    assertThat(joint.isMajority(Set.of("a", "b"))).isFalse();
+    assertThat(joint.isMajority(Set.of("a", "b", "d"))).isTrue();
+    assertThat(new Voters(Set.of("a", "b", "c"), Set.of()).isMajority(Set.of("a"))).isFalse();
+    assertThat(new Voters(Set.of("a", "b"), Set.of()).isMajority(Set.of("a"))).isFalse();
+    assertThat(new Voters(Set.of("a"), Set.of()).isMajority(Set.of("a"))).isTrue();
   }
 }

@@ -8,9 +8,9 @@ import io.spike.store.crypto.Hpke;
 import io.spike.store.crypto.Labels;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Entry;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogStore;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.projection.Unsealed;
@@ -91,12 +91,12 @@ public final class Accesses {
   }
 
   /** The bytes of a record that {@link #encrypt} encrypted. */
-  public byte[] decrypt(int tenant, byte[] encrypted) throws UnopenableException {
+  public byte[] decrypt(int tenant, byte[] encrypted) throws DecryptionException {
     byte[] marked = Arrays.copyOfRange(encrypted, 1, encrypted.length);
     return switch (encrypted[0]) {
       case BY_NAME_KEY -> Unsealing.keys(unsealed.get(), tenant).decryptPending(marked);
       case BY_SEAL_TIME_KEY -> decryptBySealTimeKey(marked);
-      default -> throw new UnopenableException("unknown key type " + encrypted[0]);
+      default -> throw new DecryptionException("unknown key type " + encrypted[0]);
     };
   }
 
@@ -113,7 +113,7 @@ public final class Accesses {
     return Hpke.encrypt(cluster.sealPublicKey(), info(cluster.clusterId()), content);
   }
 
-  public byte[] decryptBySealTimeKey(byte[] encrypted) throws UnopenableException {
+  public byte[] decryptBySealTimeKey(byte[] encrypted) throws DecryptionException {
     Unsealed open = unsealed.get();
     try (SecretBytes key = open.keys().sealTimeKey()) {
       return Hpke.decrypt(key, info(open.keys().root().clusterId()), encrypted);
@@ -148,7 +148,7 @@ public final class Accesses {
    *
    * @throws IllegalStateException if they cannot be decrypted or do not match the entry's commitment
    */
-  public List<AccessRecord> in(Entry entry) {
+  public List<AccessRecord> recordsIn(Entry entry) {
     Optional<AccessFrame> frame = frame(entry);
     if (frame.isEmpty()) {
       return List.of();
@@ -158,7 +158,7 @@ public final class Accesses {
       for (byte[] record : frame.get().records()) {
         records.add(AccessRecord.decode(record));
       }
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw undecryptable(entry, e);
     }
     return records;
@@ -171,19 +171,19 @@ public final class Accesses {
       return Optional.empty();
     }
     try {
-      byte[] stored = log.payload(entry.header().sequence(), Part.VALUE)
-          .orElseThrow(() -> new UnopenableException("the records were removed"));
-      AccessFrame frame = AccessFrame.decode(event.first(), open.opener().value(entry.header(), stored));
+      byte[] stored = log.payload(entry.header().sequence(), PayloadType.VALUE)
+          .orElseThrow(() -> new DecryptionException("the records were removed"));
+      AccessFrame frame = AccessFrame.decode(event.first(), open.decryptor().value(entry.header(), stored));
       if (frame.last() != event.last() || !Arrays.equals(frame.root(), event.root())) {
-        throw new UnopenableException("the records do not match the entry's commitment");
+        throw new DecryptionException("the records do not match the entry's commitment");
       }
       return Optional.of(frame);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw undecryptable(entry, e);
     }
   }
 
-  private static IllegalStateException undecryptable(Entry entry, UnopenableException e) {
+  private static IllegalStateException undecryptable(Entry entry, DecryptionException e) {
     return new IllegalStateException(
         "cannot decrypt the access records of entry " + entry.header().sequence() + ": " + e.getMessage(), e);
   }

@@ -3,7 +3,7 @@ package io.spike.store;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -45,7 +45,7 @@ record AtEncryption(LogStore log, TenantKeys keys, TenantScopes scopes, LogState
   public List<Long> valuesOf(String path, List<Long> versions) {
     return log.secret(keys.tenant(), keys.stream(Subject.SECRET, path))
         .map(head -> VersionEntries.of(head, versions, log::requireEntry).values().stream()
-            .filter(entry -> log.holds(entry, Part.VALUE)).toList())
+            .filter(entry -> log.hasPayload(entry, PayloadType.VALUE)).toList())
         .orElse(List.of());
   }
 }

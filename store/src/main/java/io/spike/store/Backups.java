@@ -8,7 +8,7 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.EventLogReplay;
@@ -47,7 +47,7 @@ public final class Backups {
   }
 
   /** Whether backups are possible yet: the log must be able to record the start of a new cluster epoch. */
-  public boolean possible() {
+  public boolean isSupported() {
     return log.state().initialized().featureLevel() >= FeatureLevel.EPOCHS;
   }
 
@@ -72,7 +72,7 @@ public final class Backups {
           return Ed25519.sign(key, text);
         }
       }), file);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }
@@ -95,9 +95,9 @@ public final class Backups {
    * @param scratch a directory that does not exist yet; the caller deletes it
    * @throws DamagedException if a check fails; the message is one clause
    */
-  public Backup rehearse(InputStream file, Path scratch) throws IOException {
+  public Backup testRestore(InputStream file, Path scratch) throws IOException {
     try (EventStore trial = EventStore.open(scratch.resolve("store"))) {
-      Backup backup = fill(trial.replica(), file);
+      Backup backup = restore(trial.replica(), file);
       LogState state = trial.state();
       if (!backup.signed() || state.cluster() == null) {
         throw new DamagedException("the backup is not signed, or cannot be restored into an empty log", null);
@@ -115,7 +115,7 @@ public final class Backups {
   }
 
   /** Restores into an empty log as an empty cluster's Raft log would, but without replication. */
-  public static Backup fill(Replica empty, InputStream file) throws IOException {
+  public static Backup restore(Replica empty, InputStream file) throws IOException {
     long[] index = {empty.applied().index()};
     return BackupFile.read(file, (chunk, proposal) -> {
       byte[] reply = empty.apply(new RaftPosition(1, ++index[0]), BatchFrame.encode(0, List.of(proposal)));

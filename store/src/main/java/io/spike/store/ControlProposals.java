@@ -10,7 +10,7 @@ import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.KeySource;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.log.LogState;
@@ -106,7 +106,7 @@ public final class ControlProposals {
     try (SecretBytes key = open.keys().logKey()) {
       SignedCheckpoint signed = SignedCheckpoint.sign(checkpoint, cluster.logPublicKey(), key);
       return encrypted(caller, new LogEvent.Checkpointed(signed.note()));
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }

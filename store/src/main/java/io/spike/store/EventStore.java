@@ -41,7 +41,7 @@ public final class EventStore implements AutoCloseable {
   private final ExpiredRecords expired;
   private final Accesses accesses;
   private final Backups backups;
-  private final TenantParts tenantParts;
+  private final TenantChunks tenantChunks;
 
   private EventStore(LogStore log) {
     this.log = log;
@@ -66,7 +66,7 @@ public final class EventStore implements AutoCloseable {
     this.expired = new ExpiredRecords(log, unsealing::open);
     this.accesses = new Accesses(log, unsealing::open);
     this.backups = new Backups(log, unsealing::open);
-    this.tenantParts = new TenantParts(log, unsealing::open);
+    this.tenantChunks = new TenantChunks(log, unsealing::open);
     log.addFollower(unsealing);
     log.addFollower(projections);
   }
@@ -183,8 +183,8 @@ public final class EventStore implements AutoCloseable {
     return backups;
   }
 
-  public TenantParts tenantParts() {
-    return tenantParts;
+  public TenantChunks tenantChunks() {
+    return tenantChunks;
   }
 
   /**

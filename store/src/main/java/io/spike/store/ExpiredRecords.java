@@ -32,20 +32,20 @@ public final class ExpiredRecords {
   }
 
   /** One kind of record in one tenant. */
-  public record Place(int tenant, Records which) {}
+  public record Category(int tenant, Records kind) {}
 
   /** Retention in days for each tenant and kind of record. Omits unlimited retention and tenants without keys. */
-  public Map<Place, Integer> metadata() {
-    Map<Place, Integer> metadata = new LinkedHashMap<>();
+  public Map<Category, Integer> retentionDays() {
+    Map<Category, Integer> retentionDays = new LinkedHashMap<>();
     for (int tenant : new TreeMap<>(log.state().tenants()).keySet()) {
       RetentionHead head = log.retention(tenant);
-      for (Records which : Records.values()) {
-        if (head.days(which) > 0 && unsealed.get().keys().of(tenant).isPresent()) {
-          metadata.put(new Place(tenant, which), head.days(which));
+      for (Records kind : Records.values()) {
+        if (head.days(kind) > 0 && unsealed.get().keys().of(tenant).isPresent()) {
+          retentionDays.put(new Category(tenant, kind), head.days(kind));
         }
       }
     }
-    return metadata;
+    return retentionDays;
   }
 
   /** The newest entry that is at least {@code days} old in log time; 0 if none. */
@@ -56,16 +56,16 @@ public final class ExpiredRecords {
   /**
    * Entries after {@code from}, up to {@code upTo}, that still hold records with a retention of {@code days}.
    *
-   * @param metadata the result of {@link #metadata}
+   * @param retentionDays the result of {@link #retentionDays}
    */
-  public Map<Place, List<Long>> find(Map<Place, Integer> metadata, int days, long from, long upTo) {
-    Map<Place, List<Long>> found = new LinkedHashMap<>();
+  public Map<Category, List<Long>> find(Map<Category, Integer> retentionDays, int days, long from, long upTo) {
+    Map<Category, List<Long>> found = new LinkedHashMap<>();
     for (long sequence = from + 1; sequence <= upTo; sequence++) {
       Header header = log.requireEntry(sequence).header();
-      for (Records which : Records.values()) {
-        Place category = new Place(header.tenant(), which);
-        if (which.areIn(header.kind()) && metadata.getOrDefault(category, 0) == days
-            && sequence > log.retention(header.tenant()).removed(which)) {
+      for (Records kind : Records.values()) {
+        Category category = new Category(header.tenant(), kind);
+        if (kind.areIn(header.kind()) && retentionDays.getOrDefault(category, 0) == days
+            && sequence > log.retention(header.tenant()).removed(kind)) {
           found.computeIfAbsent(category, _ -> new ArrayList<>()).add(sequence);
         }
       }
@@ -78,9 +78,9 @@ public final class ExpiredRecords {
    *
    * @param caller this node, with the reason as policy
    */
-  public byte[] propose(Place category, List<Long> entries, Caller caller) {
+  public byte[] propose(Category category, List<Long> entries, Caller caller) {
     Unsealed open = unsealed.get();
     return new ControlEncrypter(open.keys().root(), Unsealing.keys(open, category.tenant), caller,
-        new AuditEvent.RecordsRemoved(category.which, List.copyOf(entries))).encrypt();
+        new AuditEvent.RecordsRemoved(category.kind, List.copyOf(entries))).encrypt();
   }
 }

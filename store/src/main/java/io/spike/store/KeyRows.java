@@ -1,10 +1,10 @@
 package io.spike.store;
 
 import io.spike.store.crypto.Payload;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.log.LogStore;
 import java.util.List;
 
@@ -16,9 +16,9 @@ final class KeyRows {
   /** Decodes an entry's keys; throws {@link IllegalStateException} if they do not match its commitment. */
   static List<WrappedKey> read(LogStore log, long sequence, byte[] stored) {
     try {
-      return WrappedKey.decode(Payload.openClear(Part.KEYS,
-          log.requireEntry(sequence).header().part(Part.KEYS).map(PartInfo::commitment).orElseThrow(), stored));
-    } catch (UnopenableException e) {
+      return WrappedKey.decode(Payload.openClear(PayloadType.KEYS,
+          log.requireEntry(sequence).header().payload(PayloadType.KEYS).map(PayloadInfo::commitment).orElseThrow(), stored));
+    } catch (DecryptionException e) {
       throw new IllegalStateException("keys of entry " + sequence + " cannot be read: " + e.getMessage(), e);
     }
   }

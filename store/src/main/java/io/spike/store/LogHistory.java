@@ -2,9 +2,9 @@ package io.spike.store;
 
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.EntryDecryptor;
@@ -65,7 +65,7 @@ public final class LogHistory {
    * @return empty if there is no such entry or its descriptor was removed
    */
   public Optional<OpenedDescriptor> descriptor(long sequence) {
-    return opened(sequence, Part.DESCRIPTOR, (decryptor, header, stored) -> decryptor.openedDescriptor(header, stored));
+    return opened(sequence, PayloadType.DESCRIPTOR, (decryptor, header, stored) -> decryptor.openedDescriptor(header, stored));
   }
 
   /**
@@ -73,21 +73,21 @@ public final class LogHistory {
    * commitment; empty for other entries.
    */
   public Optional<Payload.Opened> policyText(long sequence) {
-    return opened(sequence, Part.VALUE, (decryptor, header, stored) -> decryptor.policyText(header, stored));
+    return opened(sequence, PayloadType.VALUE, (decryptor, header, stored) -> decryptor.policyText(header, stored));
   }
 
   /** Decrypts one payload of an entry. */
   @FunctionalInterface
   private interface Opening<T> {
-    T open(EntryDecryptor decryptor, Header header, byte[] stored) throws UnopenableException;
+    T open(EntryDecryptor decryptor, Header header, byte[] stored) throws DecryptionException;
   }
 
-  private <T> Optional<T> opened(long sequence, Part type, Opening<T> opening) {
+  private <T> Optional<T> opened(long sequence, PayloadType type, Opening<T> opening) {
     Unsealed open = unsealing.open();
     return log.payload(sequence, type).map(stored -> {
       try {
-        return opening.open(open.opener(), log.requireEntry(sequence).header(), stored);
-      } catch (UnopenableException e) {
+        return opening.open(open.decryptor(), log.requireEntry(sequence).header(), stored);
+      } catch (DecryptionException e) {
         // Missing tenant keys do not mean that the entry is corrupt.
         Unsealing.keys(open, log.requireEntry(sequence).header().tenant());
         throw new IllegalStateException(type + " of entry " + sequence + " cannot be decrypted: " + e.getMessage(), e);

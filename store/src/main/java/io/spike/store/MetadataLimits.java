@@ -3,11 +3,11 @@ package io.spike.store;
 import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.codec.ProposalReader;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Subject;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.log.LogStore;
-import io.spike.store.log.UseLimits;
+import io.spike.store.log.UsageLimits;
 import io.spike.store.log.UsagePreview;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.projection.MetadataUsage;
@@ -40,8 +40,8 @@ public final class MetadataLimits {
   }
 
   /** A tenant's usage, metadata included. */
-  public Use use(int tenant) {
-    return log.use(tenant).plus(unsealed.get().metadata().below(tenant, ""));
+  public Usage usage(int tenant) {
+    return log.usage(tenant).plus(unsealed.get().metadata().below(tenant, ""));
   }
 
   public static boolean isMetadata(Mutation mutation) {
@@ -68,7 +68,7 @@ public final class MetadataLimits {
       Optional<String> path = path(mutation);
       if (path.isPresent() && mutation.content().length > 0
           && (limited || !unsealed.get().scopes().of(tenant, path.get()).isEmpty())
-          && (isMetadata(mutation) || !unsealed.get().metadata().below(tenant, "").equals(Use.NONE))) {
+          && (isMetadata(mutation) || !unsealed.get().metadata().below(tenant, "").equals(Usage.NONE))) {
         return true;
       }
     }
@@ -77,13 +77,13 @@ public final class MetadataLimits {
 
   /** The limit that {@code proposal} (the encrypted mutations) would exceed on this node's state; empty if none. */
   public Optional<Refusal> refusal(int tenant, List<Mutation> mutations, byte[] proposal) {
-    Optional<List<Use>> byCommand = UsagePreview.of(log,
+    Optional<List<Usage>> byCommand = UsagePreview.of(log,
         ProposalReader.decode(UnsafeByteOperations.unsafeWrap(proposal)).orElseThrow());
     if (byCommand.isEmpty()) {
       return Optional.empty();
     }
     Unsealed open = unsealed.get();
-    Map<String, Use> changes = changes(open, tenant, mutations, byCommand.get());
+    Map<String, Usage> changes = changes(open, tenant, mutations, byCommand.get());
     Refusal refusal = refusal(open, tenant, 0, "",
         Objects.requireNonNull(log.state().tenants().get(tenant)).settings(), changes);
     for (String path : changes.keySet()) {
@@ -99,29 +99,29 @@ public final class MetadataLimits {
   }
 
   private @Nullable Refusal refusal(Unsealed open, int tenant, int scope, String prefix, TenantSettings limits,
-      Map<String, Use> changes) {
-    Use change = changes.entrySet().stream().filter(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
-        .reduce(Use.NONE, Use::plus);
-    return UseLimits.refusal(scope, limits, log.use(tenant, scope).plus(open.metadata().below(tenant, prefix)), change,
+      Map<String, Usage> changes) {
+    Usage change = changes.entrySet().stream().filter(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
+        .reduce(Usage.NONE, Usage::plus);
+    return UsageLimits.refusal(scope, limits, log.usage(tenant, scope).plus(open.metadata().below(tenant, prefix)), change,
         0);
   }
 
   /** By path: the change in values plus the change in what its metadata adds. */
-  private Map<String, Use> changes(Unsealed open, int tenant, List<Mutation> mutations, List<Use> byCommand) {
-    Map<String, Use> changes = new HashMap<>();
+  private Map<String, Usage> changes(Unsealed open, int tenant, List<Mutation> mutations, List<Usage> byCommand) {
+    Map<String, Usage> changes = new HashMap<>();
     Map<String, Long> written = new HashMap<>();
     for (int i = 0; i < mutations.size(); i++) {
       Mutation mutation = mutations.get(i);
       Optional<String> path = path(mutation);
       if (path.isPresent()) {
-        changes.merge(path.get(), byCommand.get(i), Use::plus);
+        changes.merge(path.get(), byCommand.get(i), Usage::plus);
         if (isMetadata(mutation)) {
           written.put(path.get(), bytes(mutation));
         }
       }
     }
     changes.replaceAll((path, values) -> {
-      Use before = open.metadata().at(tenant, path);
+      Usage before = open.metadata().at(tenant, path);
       boolean hasValue = values.secrets() == 0
           ? log.hasValue(tenant, Unsealing.keys(open, tenant).stream(Subject.SECRET, path))
           : values.secrets() > 0;
@@ -133,7 +133,7 @@ public final class MetadataLimits {
   private static long bytes(Mutation metadata) {
     try {
       return MetadataUsage.bytes(MetadataFields.decode(metadata.content()));
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalArgumentException("the metadata to be written is malformed", e);
     }
   }

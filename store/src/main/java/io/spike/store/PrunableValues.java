@@ -1,11 +1,11 @@
 package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -119,7 +119,7 @@ public final class PrunableValues {
     Map<Long, Long> written = VersionEntries.before(newestDrop, unreadable.dropped.keySet(), log::requireEntry);
     unreadable.dropped.forEach((number, drop) -> {
       Long entry = written.get(number);
-      if (entry != null && log.holds(entry, Part.VALUE)) {
+      if (entry != null && log.hasPayload(entry, PayloadType.VALUE)) {
         entries.add(entry);
         drops.add(drop);
       }
@@ -134,13 +134,13 @@ public final class PrunableValues {
   private Optional<String> path(Unsealed open, SecretId secret, Secret head) {
     Header named = log.requireEntry(head.named()).header();
     try {
-      String path = open.opener().descriptor(named, log.payload(head.named(), Part.DESCRIPTOR).orElseThrow()).getPath();
+      String path = open.decryptor().descriptor(named, log.payload(head.named(), PayloadType.DESCRIPTOR).orElseThrow()).getPath();
       if (open.keys().of(secret.tenant).filter(keys -> keys.stream(Subject.SECRET, path).equals(secret.stream))
           .isPresent()) {
         return Optional.of(path);
       }
       LOG.error("entry {} contains the path of a different secret; not pruning its history", head.named());
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       LOG.error("cannot decrypt entry {}; not pruning the history of its secret: {}", head.named(), e.getMessage());
     }
     return Optional.empty();

@@ -3,9 +3,9 @@ package io.spike.store;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Blinded;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -67,15 +67,15 @@ public final class RequestProposals {
     TenantKeys keys = Unsealing.keys(unsealing.open(), tenant);
     Blinded id = keys.request(requestId);
     return log.outcomeOf(tenant, keys.actor(caller), id).flatMap(outcome -> log
-        .payload(outcome.sequence(), Part.REQUEST)
+        .payload(outcome.sequence(), PayloadType.REQUEST)
         .map(stored -> new RecordedRequest(outcome, keys, id, fingerprint(outcome.sequence(), stored))));
   }
 
   private byte[] fingerprint(long sequence, byte[] stored) {
     try {
-      return Payload.openClear(Part.REQUEST,
-          log.requireEntry(sequence).header().part(Part.REQUEST).orElseThrow().commitment(), stored);
-    } catch (UnopenableException e) {
+      return Payload.openClear(PayloadType.REQUEST,
+          log.requireEntry(sequence).header().payload(PayloadType.REQUEST).orElseThrow().commitment(), stored);
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot read the fingerprint in entry " + sequence + ": " + e.getMessage(), e);
     }
   }

@@ -8,7 +8,7 @@ import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
@@ -53,7 +53,7 @@ public final class RootRotation {
    * @param shardCommitments commitments of shards 1..n
    * @param coefficients c1..c(k-1) of its share set; the caller keeps ownership
    * @param dropsOldRecovery whether the rotation may close before recovery shards of the new share set are issued
-   * @param requestId see {@link #earlier}
+   * @param requestId see {@link #priorRequest}
    * @throws IllegalStateException if {@code rootEpoch} is not the next epoch
    */
   public byte[] proposeStart(int rootEpoch, SecretBytes key, int threshold, List<byte[]> shardCommitments,
@@ -107,13 +107,13 @@ public final class RootRotation {
     RootKey wrapping;
     try {
       wrapping = open.keys().roots().of(key.rootEpoch());
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap a key of tenant " + key.tenant() + ": " + e.getMessage(), e);
     }
     if (KeyRing.mayIntroduce(source, key)) {
       try (SecretBytes opened = wrapping.unwrap(key)) {
         return open.keys().root().wrap(key.type(), key.tenant(), key.keyEpoch(), opened);
-      } catch (UnopenableException _) {
+      } catch (DecryptionException _) {
         LOG.error("cannot unwrap a key of tenant {}; keeping it without rewrapping",
             Integer.toUnsignedString(key.tenant()));
       }
@@ -126,7 +126,7 @@ public final class RootRotation {
    * Builds the control proposal that closes the rotation.
    *
    * @param dropsOldRecovery whether to close it before recovery shards of the new share set are issued
-   * @param requestId see {@link #earlier}
+   * @param requestId see {@link #priorRequest}
    */
   public byte[] proposeClose(Caller caller, boolean dropsOldRecovery, String requestId) {
     Unsealed open = unsealed.get();
@@ -139,7 +139,7 @@ public final class RootRotation {
   }
 
   /** How a request relates to the latest rotation. */
-  public enum Earlier {
+  public enum PriorRequest {
     /** Unrelated. */
     NONE,
     /** This request started or closed it. The response was lost; do not execute it again. */
@@ -149,7 +149,7 @@ public final class RootRotation {
   }
 
   /** Whether {@code caller} used this request ID before, and whether for the same request. */
-  public Earlier earlier(Caller caller, String requestId, boolean dropsOldRecovery) {
+  public PriorRequest priorRequest(Caller caller, String requestId, boolean dropsOldRecovery) {
     TenantKeys keys = keys(unsealed.get());
     Blinded request = keys.request(requestId);
     Blinded actor = keys.actor(caller.spiffeId());
@@ -162,18 +162,18 @@ public final class RootRotation {
           case ClusterEvent.RootRotationClosed e -> e.dropsOldRecovery() == dropsOldRecovery;
           default -> false;
         };
-        return same ? Earlier.THE_SAME : Earlier.ANOTHER;
+        return same ? PriorRequest.THE_SAME : PriorRequest.ANOTHER;
       }
       sequence = entry.header().previous();
     }
-    return Earlier.NONE;
+    return PriorRequest.NONE;
   }
 
   /** The root key of an epoch, which the caller closes; {@link IllegalStateException} unless the epoch is open. */
   public SecretBytes key(int rootEpoch) {
     try {
       return unsealed.get().keys().roots().of(rootEpoch).key().duplicate();
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException(e.getMessage(), e);
     }
   }
@@ -196,7 +196,7 @@ public final class RootRotation {
     for (WrappedKey shareSet : shareSets) {
       try {
         return open.keys().roots().unwrap(shareSet);
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         fault = String.valueOf(e.getMessage());
       }
     }

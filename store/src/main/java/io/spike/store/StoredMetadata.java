@@ -1,8 +1,8 @@
 package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
-import io.spike.store.entry.Part;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogStore;
 import io.spike.store.metadata.MetadataHead;
@@ -20,7 +20,7 @@ public final class StoredMetadata {
 
   /** A metadata record as it was written, with the sequence of the entry that holds it. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Note(long sequence, byte[] text) {}
+  public record Versioned(long sequence, byte[] text) {}
 
   StoredMetadata(LogStore log, Unsealing unsealing) {
     this.log = log;
@@ -29,7 +29,7 @@ public final class StoredMetadata {
 
   /** Sequence of the entry that holds the named record; 0 if it was never written. */
   public long sequence(int tenant, String name) {
-    return log.note(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.NOTE, name))
+    return log.metadataHead(tenant, Unsealing.keys(unsealing.open(), tenant).stream(Subject.NOTE, name))
         .map(MetadataHead::decode)
         .orElse(0L);
   }
@@ -55,17 +55,17 @@ public final class StoredMetadata {
   public byte[] text(long sequence) {
     Unsealed open = unsealing.open();
     try {
-      return open.opener().value(log.requireEntry(sequence).header(),
-          log.payload(sequence, Part.VALUE).orElseThrow(() -> new UnopenableException("the payload was removed")));
-    } catch (UnopenableException e) {
+      return open.decryptor().value(log.requireEntry(sequence).header(),
+          log.payload(sequence, PayloadType.VALUE).orElseThrow(() -> new DecryptionException("the payload was removed")));
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": " + e.getMessage(), e);
     }
   }
 
   /** The named record; empty if it was never written. */
-  public Optional<Note> find(int tenant, String name) {
+  public Optional<Versioned> find(int tenant, String name) {
     long sequence = sequence(tenant, name);
-    return sequence == 0 ? Optional.empty() : Optional.of(new Note(sequence, text(sequence)));
+    return sequence == 0 ? Optional.empty() : Optional.of(new Versioned(sequence, text(sequence)));
   }
 
   /** The 32-byte MAC that proves this cluster issued a token with these {@code claims}. */

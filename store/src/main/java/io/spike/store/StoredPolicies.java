@@ -4,7 +4,7 @@ import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -173,7 +173,7 @@ public final class StoredPolicies {
       return Optional.empty();
     }
     Header before = log.requireEntry(header.previous()).header();
-    return before.kind() != EntryKind.POLICY_WRITTEN || log.payload(before.sequence(), Part.VALUE).isEmpty()
+    return before.kind() != EntryKind.POLICY_WRITTEN || log.payload(before.sequence(), PayloadType.VALUE).isEmpty()
         ? Optional.empty()
         : open.ofTenant(header.tenant(), () -> open.tenants().name(header.tenant())
             .flatMap(name -> open.policies().read(before.sequence(), before.logTime())

@@ -2,10 +2,10 @@ package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.Subject;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.log.LogStore;
 import io.spike.store.projection.TenantScopes;
 import io.spike.store.projection.Unsealed;
@@ -35,37 +35,37 @@ public final class StoredScopes {
   }
 
   /** A scope; {@code folder} is relative to the tenant, such as {@code team-a}. */
-  public record Scope(String folder, TenantSettings limits, Use use) {}
+  public record Scope(String folder, TenantSettings limits, Usage usage) {}
 
   /** A tenant's scopes, sorted by folder, including those that no longer have a limit. */
   public List<Scope> of(int tenant) {
     return unsealed.get().scopes().of(tenant).entrySet().stream()
-        .map(each -> scope(each.getKey(), new TenantScopes.Place(tenant, each.getValue()))).toList();
+        .map(each -> scope(each.getKey(), new TenantScopes.ScopeId(tenant, each.getValue()))).toList();
   }
 
   /** The scope at a tenant's folder; empty if there is none. */
   public Optional<Scope> find(int tenant, String folder) {
-    return place(tenant, folder).map(id -> scope(folder, id));
+    return id(tenant, folder).map(id -> scope(folder, id));
   }
 
   /** Identifies the usage counters of the scope at a tenant's folder; empty if there is none. */
-  public Optional<TenantScopes.Place> place(int tenant, String folder) {
+  public Optional<TenantScopes.ScopeId> id(int tenant, String folder) {
     return Optional.ofNullable(unsealed.get().scopes().of(tenant).get(folder))
-        .map(scope -> new TenantScopes.Place(tenant, scope));
+        .map(scope -> new TenantScopes.ScopeId(tenant, scope));
   }
 
-  private Scope scope(String folder, TenantScopes.Place id) {
+  private Scope scope(String folder, TenantScopes.ScopeId id) {
     return new Scope(folder, log.scope(id.tenant(), id.scope()).orElseThrow().limits(),
-        log.use(id.tenant(), id.scope()).plus(unsealed.get().metadata().below(id.tenant(), folder + "/")));
+        log.usage(id.tenant(), id.scope()).plus(unsealed.get().metadata().below(id.tenant(), folder + "/")));
   }
 
   /** The folder of a scope by its number; empty for one that is not known. */
   public Optional<String> folder(int tenant, int scope) {
-    return unsealed.get().scopes().folder(new TenantScopes.Place(tenant, scope));
+    return unsealed.get().scopes().folder(new TenantScopes.ScopeId(tenant, scope));
   }
 
   /** Scopes whose usage does not yet include the secrets that existed before their first entry. */
-  public Set<TenantScopes.Place> uncounted() {
+  public Set<TenantScopes.ScopeId> uncounted() {
     return unsealed.get().scopes().uncounted();
   }
 
@@ -75,10 +75,10 @@ public final class StoredScopes {
    *
    * @return the mutation that records the count; empty if the scope is no longer known
    */
-  public Optional<Mutation> count(TenantScopes.Place id) {
+  public Optional<Mutation> count(TenantScopes.ScopeId id) {
     Unsealed open = unsealed.get();
     // Scopes are updated before names, so do not read between the two.
-    Optional<Before> before = log.standingStill(() -> before(open, id));
+    Optional<Before> before = log.withApplyPaused(() -> before(open, id));
     if (unsealed.get() != open) {
       throw new SealedException("the store was sealed during the request");
     }
@@ -86,14 +86,14 @@ public final class StoredScopes {
       return Optional.empty();
     }
     TenantKeys keys = Unsealing.keys(open, id.tenant());
-    Use use = Use.NONE;
+    Usage usage = Usage.NONE;
     for (String path : before.get().paths) {
       // The name in an entry may resolve to nothing if its proposer was faulty.
       Optional<Secret> then = log.secret(id.tenant(), keys.stream(Subject.SECRET, TenantPath.parse(path).path()))
           .flatMap(now -> SecretPast.of(now, before.get().end, log::requireEntry)).map(SecretPast::state);
-      use = use.plus(then.map(this::use).orElse(Use.NONE));
+      usage = usage.plus(then.map(this::usage).orElse(Usage.NONE));
     }
-    return Optional.of(Mutation.of(before.get().folder, new ScopeEvent.ScopeCounted(id.scope(), use)));
+    return Optional.of(Mutation.of(before.get().folder, new ScopeEvent.ScopeCounted(id.scope(), usage)));
   }
 
   /**
@@ -104,7 +104,7 @@ public final class StoredScopes {
    */
   private record Before(String folder, long end, List<String> paths) {}
 
-  private Optional<Before> before(Unsealed open, TenantScopes.Place id) {
+  private Optional<Before> before(Unsealed open, TenantScopes.ScopeId id) {
     return open.scopes().folder(id).map(folder -> {
       String tenant = open.tenants().name(id.tenant()).orElseThrow();
       long end = log.scope(id.tenant(), id.scope()).orElseThrow().named();
@@ -112,10 +112,10 @@ public final class StoredScopes {
     });
   }
 
-  private Use use(Secret secret) {
+  private Usage usage(Secret secret) {
     List<Secret.Version> versions = secret.versions().stream().filter(Secret.Version::hasValue).toList();
-    long bytes = versions.stream().mapToLong(version -> log.requireEntry(version.sequence()).header().part(Part.VALUE)
-        .map(PartInfo::size).orElse(0)).sum();
-    return new Use(versions.isEmpty() ? 0 : 1, versions.size(), bytes, 0);
+    long bytes = versions.stream().mapToLong(version -> log.requireEntry(version.sequence()).header().payload(PayloadType.VALUE)
+        .map(PayloadInfo::size).orElse(0)).sum();
+    return new Usage(versions.isEmpty() ? 0 : 1, versions.size(), bytes, 0);
   }
 }

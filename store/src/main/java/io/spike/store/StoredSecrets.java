@@ -1,10 +1,10 @@
 package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -44,10 +44,10 @@ public final class StoredSecrets {
   public Optional<byte[]> value(Secret.Version version) {
     Unsealed open = unsealing.open();
     Header header = log.requireEntry(version.sequence()).header();
-    return log.payload(version.sequence(), Part.VALUE).map(stored -> {
+    return log.payload(version.sequence(), PayloadType.VALUE).map(stored -> {
       try {
-        return open.opener().value(header, stored);
-      } catch (UnopenableException e) {
+        return open.decryptor().value(header, stored);
+      } catch (DecryptionException e) {
         // The keys may have been wiped meanwhile.
         Unsealing.keys(open, header.tenant());
         throw new IllegalStateException(

@@ -1,8 +1,8 @@
 package io.spike.store;
 
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
-import io.spike.store.entry.Part;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogStore;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantDescription;
@@ -31,13 +31,13 @@ public final class StoredTenants {
 
   /** A tenant's description; empty if it was removed. */
   public TenantDescription describe(Tenant tenant) {
-    long entry = tenant.life().described();
-    Optional<byte[]> stored = entry == 0 ? Optional.empty() : log.payload(entry, Part.VALUE);
+    long entry = tenant.lifecycle().described();
+    Optional<byte[]> stored = entry == 0 ? Optional.empty() : log.payload(entry, PayloadType.VALUE);
     try {
       return stored.isEmpty()
           ? TenantDescription.NONE
-          : TenantDescription.decode(unsealing.open().opener().value(log.requireEntry(entry).header(), stored.get()));
-    } catch (UnopenableException e) {
+          : TenantDescription.decode(unsealing.open().decryptor().value(log.requireEntry(entry).header(), stored.get()));
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the description in entry " + entry + ": " + e.getMessage(), e);
     }
   }

@@ -30,7 +30,7 @@ public final class TenantErasure {
   /** The tenants that were erased and have no certificate yet. */
   public List<Tenant> unfinished() {
     return log.state().tenants().values().stream()
-        .filter(tenant -> tenant.state() == Tenant.State.ERASED && tenant.life().certified() == 0).toList();
+        .filter(tenant -> tenant.state() == Tenant.State.ERASED && tenant.lifecycle().certified() == 0).toList();
   }
 
   /**
@@ -42,10 +42,10 @@ public final class TenantErasure {
    */
   public Optional<byte[]> next(Tenant tenant, Caller caller) {
     Optional<byte[]> keys = keys(tenant, caller);
-    if (keys.isPresent() || tenant.life().cleared() >= tenant.life().erased()) {
+    if (keys.isPresent() || tenant.lifecycle().cleared() >= tenant.lifecycle().erased()) {
       return keys;
     }
-    long upTo = Math.min(tenant.life().erased(), tenant.life().cleared() + ErasureDecider.MAX_ENTRIES);
+    long upTo = Math.min(tenant.lifecycle().erased(), tenant.lifecycle().cleared() + ErasureDecider.MAX_ENTRIES);
     return Optional
         .of(encrypter(tenant, caller, new TenantEvent.TenantPayloadsErased(tenant.number(), upTo)).encrypt());
   }

@@ -6,7 +6,7 @@ import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -57,7 +57,7 @@ public final class TenantHolders {
    * Builds the mutation that wraps a tenant's keys with only the root key again; can be rejected like that of {@link
    * #hold}.
    */
-  public Mutation giveBack(int number, String name) {
+  public Mutation release(int number, String name) {
     return move(number, name, 0, new byte[0], List.of(), unsealing.open().keys().root()::wrap);
   }
 
@@ -84,7 +84,7 @@ public final class TenantHolders {
   private static WrappedKey rewrapped(Unsealed open, WrappedKey key, KeyWrapping wrapping) {
     try (SecretBytes opened = open.keys().open(key)) {
       return wrapping.wrap(key.type(), key.tenant(), key.keyEpoch(), opened);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new SealedException("cannot unwrap a key of tenant " + key.tenant() + ": " + e.getMessage());
     }
   }
@@ -97,7 +97,7 @@ public final class TenantHolders {
 
   private Optional<TenantEvent.TenantKeysMoved> moved(Tenant tenant) {
     return tenant.isHeld()
-        ? Optional.of((TenantEvent.TenantKeysMoved) log.requireEntry(tenant.life().holders().since()).event())
+        ? Optional.of((TenantEvent.TenantKeysMoved) log.requireEntry(tenant.lifecycle().holders().since()).event())
         : Optional.empty();
   }
 
@@ -108,15 +108,15 @@ public final class TenantHolders {
    * @param key the caller keeps ownership
    * @return false if the key is wrong
    */
-  public boolean take(int number, SecretBytes key) {
+  public boolean supplyKey(int number, SecretBytes key) {
     // Checking the log and storing the key must be atomic.
-    return log.standingStill(() -> {
+    return log.withApplyPaused(() -> {
       Tenant tenant = tenant(number);
       byte[] clusterId = cluster().clusterId();
       Unsealed open = unsealing.open();
       boolean matches = moved(tenant).filter(moved -> HoldersKey.matches(key, clusterId, moved.keyCheck())).isPresent();
       if (matches) {
-        unsealing.holders().put(number, tenant.life().holders().since(), new HoldersKey(key.duplicate(), clusterId));
+        unsealing.holders().put(number, tenant.lifecycle().holders().since(), new HoldersKey(key.duplicate(), clusterId));
         openUnlessSealed(open, tenant);
       }
       return matches;
@@ -130,23 +130,23 @@ public final class TenantHolders {
   }
 
   /**
-   * Stages a tenant-held key, until {@link #expectNoMore}, so that this node has it as soon as the entry from {@link
+   * Stages a tenant-held key, until {@link #unstageKey}, so that this node has it as soon as the entry from {@link
    * #hold} is applied.
    *
    * @param key the caller keeps ownership
    */
-  public void expect(int number, SecretBytes key) {
+  public void stageKey(int number, SecretBytes key) {
     unsealing.holders().stage(number, new HoldersKey(key.duplicate(), cluster().clusterId()));
   }
 
-  /** Wipes the key staged by {@link #expect}; a key that the log already uses is kept. */
-  public void expectNoMore(int number) {
+  /** Wipes the key staged by {@link #stageKey}; a key that the log already uses is kept. */
+  public void unstageKey(int number) {
     unsealing.holders().unstage(number);
   }
 
   /** Wipes the tenant-held key of a tenant that the log has sealed. */
   public void forget(int number) {
-    log.standingStill(() -> {
+    log.withApplyPaused(() -> {
       if (tenant(number).isWithoutKeys()) {
         unsealing.holders().forget(number);
       }
@@ -164,7 +164,7 @@ public final class TenantHolders {
             .or(() -> open.keys().holdersKey(number).map(held -> held.key().duplicate()));
   }
 
-  public boolean isHere(int number) {
+  public boolean hasKey(int number) {
     Unsealed open = unsealing.find();
     return open != null && open.keys().holdersKey(number).isPresent();
   }
@@ -173,7 +173,7 @@ public final class TenantHolders {
    * Tenants that are unsealed in the log but whose tenant-held key this node lacks. As a side effect, unseals those
    * that it can.
    */
-  public List<Tenant> lacking() {
+  public List<Tenant> missingKeys() {
     Unsealed open = unsealing.find();
     if (open == null) {
       return List.of();
@@ -181,12 +181,12 @@ public final class TenantHolders {
     LogState now = log.state();
     List<Tenant> lacking = new ArrayList<>();
     for (Tenant tenant : now.tenants().values()) {
-      if (!tenant.isWithoutKeys() && tenant.life().holders().since() != 0) {
+      if (!tenant.isWithoutKeys() && tenant.lifecycle().holders().since() != 0) {
         if (tenant.isHeld() && open.keys().holdersKey(tenant.number()).isEmpty()) {
           lacking.add(tenant);
         } else if (open.isClosed(tenant.number())) {
           // Its keys are wrapped by only the root key again, or the rest arrived before the tenant-held key.
-          log.standingStill(() -> {
+          log.withApplyPaused(() -> {
             openUnlessSealed(unsealing.open(), tenant(tenant.number()));
             return tenant;
           });

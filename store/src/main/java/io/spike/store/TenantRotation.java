@@ -3,10 +3,10 @@ package io.spike.store;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
@@ -57,22 +57,22 @@ public final class TenantRotation {
     if (tenant == null || !tenant.isReencrypting()) {
       return Optional.empty();
     }
-    List<TenantCommand.EncryptAnew.Renewed> reencrypted = new ArrayList<>();
+    List<TenantCommand.Reencrypt.Replacement> reencrypted = new ArrayList<>();
     long last = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
     long upTo = tenant.reencrypted();
     for (int size = 0; upTo < last && size < bytes;) {
       upTo++;
       Header header = header(upTo);
       if (header.tenant() == number) {
-        for (PartInfo info : header.parts()) {
-          Optional<TenantCommand.EncryptAnew.Renewed> next = reencrypted(open, tenant, header, info);
+        for (PayloadInfo info : header.payloads()) {
+          Optional<TenantCommand.Reencrypt.Replacement> next = reencrypted(open, tenant, header, info);
           next.ifPresent(reencrypted::add);
           size += next.map(one -> one.stored().length).orElse(0);
         }
       }
     }
     return Optional.of(new ControlEncrypter(open.keys().root(), system(open), caller,
-        new TenantCommand.EncryptAnew(number, tenant.keyEpoch(), upTo, reencrypted))
+        new TenantCommand.Reencrypt(number, tenant.keyEpoch(), upTo, reencrypted))
         .about(open.tenants().name(number).orElseThrow()).encrypt());
   }
 
@@ -140,19 +140,19 @@ public final class TenantRotation {
     return Unsealing.keys(open, 0);
   }
 
-  private Optional<TenantCommand.EncryptAnew.Renewed> reencrypted(Unsealed open, Tenant tenant, Header header,
-      PartInfo info) {
-    if (!TenantKeyDecider.isEncrypted(info.part())) {
+  private Optional<TenantCommand.Reencrypt.Replacement> reencrypted(Unsealed open, Tenant tenant, Header header,
+      PayloadInfo info) {
+    if (!TenantKeyDecider.isEncrypted(info.type())) {
       return Optional.empty();
     }
-    return log.payload(header.sequence(), info.part())
+    return log.payload(header.sequence(), info.type())
         .filter(stored -> Payload.epoch(stored) != tenant.keyEpoch()).map(stored -> {
           try {
-            return new TenantCommand.EncryptAnew.Renewed(new PayloadKey(header.sequence(), info.part()),
-                open.opener().reencrypted(header, info.part(), stored));
-          } catch (UnopenableException e) {
+            return new TenantCommand.Reencrypt.Replacement(new PayloadKey(header.sequence(), info.type()),
+                open.decryptor().reencrypted(header, info.type(), stored));
+          } catch (DecryptionException e) {
             throw new IllegalStateException(
-                info.part() + " of entry " + header.sequence() + " cannot be decrypted: " + e.getMessage(), e);
+                info.type() + " of entry " + header.sequence() + " cannot be decrypted: " + e.getMessage(), e);
           }
         });
   }

@@ -8,9 +8,9 @@ import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -112,7 +112,7 @@ public final class Unsealing implements LogStore.Follower {
         catchUp(building);
       }
       // The log may have been sealed meanwhile; its latest state wins.
-      boolean allowed = log.standingStill(() -> {
+      boolean allowed = log.withApplyPaused(() -> {
         if (log.state().initialized().sealed() || keysChangedSince(start)) {
           return false;
         }
@@ -139,7 +139,7 @@ public final class Unsealing implements LogStore.Follower {
     long end = log.state().sequence();
     while (building.position() < end) {
       long first = building.position() + 1;
-      building.apply(log.withParts(first, Math.min(end, first + MAX_FINAL_LAG - 1)));
+      building.apply(log.withPayloads(first, Math.min(end, first + MAX_FINAL_LAG - 1)));
     }
   }
 
@@ -148,7 +148,7 @@ public final class Unsealing implements LogStore.Follower {
     LogState now = log.state();
     return now.initialized().root().since() > start.sequence()
         || now.tenants().values().stream().anyMatch(tenant -> tenant.rotated() > start.sequence()
-            || tenant.life().holders().since() > start.sequence());
+            || tenant.lifecycle().holders().since() > start.sequence());
   }
 
   /** The tenant-held keys that key holders have supplied. */
@@ -231,13 +231,13 @@ public final class Unsealing implements LogStore.Follower {
     }
     long started = cluster.root().since();
     // If the rotation was closed meanwhile, there is nothing to decrypt and the caller retries.
-    return log.payload(started, Part.KEYS).map(stored -> {
+    return log.payload(started, PayloadType.KEYS).map(stored -> {
       try {
         // Read these first, so that a failure leaves no unwiped copy of the key.
         List<WrappedKey> links = KeyRows.read(log, started, stored);
         return RootKeys.linked(new RootKey(key.duplicate(), cluster.clusterId(), epoch.get().number()),
             cluster.rootEpoch(), links);
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         LOG.error(
             "cannot recover the other root key from the rotation in entry {}; only data under root epoch "
                 + "{} can be decrypted: {}",

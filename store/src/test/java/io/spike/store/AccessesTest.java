@@ -8,8 +8,8 @@ import io.spike.store.audit.AccessHead;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
-import io.spike.store.entry.Part;
+import io.spike.store.crypto.DecryptionException;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Refusal;
@@ -57,7 +57,7 @@ class AccessesTest {
   }
 
   private List<String> requests(long sequence) {
-    return f.store.accesses().in(f.store.log().requireEntry(sequence)).stream().map(AccessRecord::request).toList();
+    return f.store.accesses().recordsIn(f.store.log().requireEntry(sequence)).stream().map(AccessRecord::request).toList();
   }
 
   @Test
@@ -66,7 +66,7 @@ class AccessesTest {
     f.refuse(frame(pepsi, 2, "b", "c"), new Refusal.NothingNew());
     long second = f.accept(frame(pepsi, 3, "c")).sequence();
     long other = f.accept(frame(0, 1, "x")).sequence();
-    assertThat(f.store.accesses().in(f.store.log().requireEntry(first))).containsExactly(record("a"), record("b"));
+    assertThat(f.store.accesses().recordsIn(f.store.log().requireEntry(first))).containsExactly(record("a"), record("b"));
     assertThat(requests(second)).containsExactly("c");
     assertThat(requests(other)).containsExactly("x");
     assertThat(f.store.log().requireEntry(second).header().previous()).isEqualTo(first);
@@ -92,7 +92,7 @@ class AccessesTest {
     f.accept(f.store.tenantRotation().proposeRetirement(pepsi, StoreFixture.ALICE).orElseThrow());
     f.store.unsealing().seal();
     f.unseal(f.store);
-    assertThat(Payload.epoch(f.store.log().payload(recorded, Part.VALUE).orElseThrow())).isEqualTo(2);
+    assertThat(Payload.epoch(f.store.log().payload(recorded, PayloadType.VALUE).orElseThrow())).isEqualTo(2);
     assertThat(requests(recorded)).containsExactly("a");
     assertThat(f.store.accesses().decrypt(pepsi, pending)).isEqualTo(record("waited").encode());
   }
@@ -103,13 +103,13 @@ class AccessesTest {
     byte[] pending = encrypted.encrypted();
     assertThat(encrypted.tenant()).isEqualTo(pepsi);
     assertThat(new String(pending, ISO_8859_1)).doesNotContain("spiffe", "cipher");
-    assertThatThrownBy(() -> f.store.accesses().decrypt(0, pending)).isInstanceOf(UnopenableException.class);
+    assertThatThrownBy(() -> f.store.accesses().decrypt(0, pending)).isInstanceOf(DecryptionException.class);
     for (int i = 0; i < pending.length; i++) {
       byte[] changed = pending.clone();
       changed[i] ^= 1;
-      assertThatThrownBy(() -> f.store.accesses().decrypt(pepsi, changed)).isInstanceOf(UnopenableException.class);
+      assertThatThrownBy(() -> f.store.accesses().decrypt(pepsi, changed)).isInstanceOf(DecryptionException.class);
     }
-    assertThatThrownBy(() -> f.store.accesses().decrypt(pepsi, new byte[9])).isInstanceOf(UnopenableException.class);
+    assertThatThrownBy(() -> f.store.accesses().decrypt(pepsi, new byte[9])).isInstanceOf(DecryptionException.class);
   }
 
   @Test
@@ -126,7 +126,7 @@ class AccessesTest {
     assertThat(f.store.accesses().decrypt(0, pending.encrypted())).isEqualTo(record("sealed").encode());
     byte[] changed = pending.encrypted();
     changed[changed.length - 1] ^= 1;
-    assertThatThrownBy(() -> f.store.accesses().decrypt(0, changed)).isInstanceOf(UnopenableException.class);
+    assertThatThrownBy(() -> f.store.accesses().decrypt(0, changed)).isInstanceOf(DecryptionException.class);
   }
 
   @Test

@@ -41,7 +41,7 @@ class BackupsTest {
 
   private static StoreFixture ready(Path directory) {
     StoreFixture live = StoreFixture.initialized(directory);
-    while (!live.store.backups().possible()) {
+    while (!live.store.backups().isSupported()) {
       live.accept(live.store.control().featureLevel(StoreFixture.ALICE));
     }
     return live;
@@ -73,7 +73,7 @@ class BackupsTest {
       long kept = live.store.state().sequence();
       live.put(0, "a", "{\"k\":\"too late\"}");
 
-      Backups.fill(one.replica(), new ByteArrayInputStream(file));
+      Backups.restore(one.replica(), new ByteArrayInputStream(file));
       // A different split into Raft entries, with every chunk duplicated.
       List<byte[]> all = new ArrayList<>();
       chunks(file).forEach(chunk -> all.addAll(List.of(chunk, chunk)));
@@ -182,10 +182,10 @@ class BackupsTest {
     try (StoreFixture live = ready(directory.resolve("live")); StoreFixture other = ready(directory.resolve("other"))) {
       live.put(0, "a", "{}");
       byte[] file = backup(live);
-      assertThat(live.store.backups().rehearse(new ByteArrayInputStream(file), directory.resolve("trial")).signed())
+      assertThat(live.store.backups().testRestore(new ByteArrayInputStream(file), directory.resolve("trial")).signed())
           .isTrue();
       assertThatThrownBy(
-          () -> other.store.backups().rehearse(new ByteArrayInputStream(file), directory.resolve("wrong")))
+          () -> other.store.backups().testRestore(new ByteArrayInputStream(file), directory.resolve("wrong")))
           .isInstanceOf(DamagedException.class).hasMessageContaining("root key");
     }
   }
@@ -202,14 +202,14 @@ class BackupsTest {
       live.put(0, "a", "{\"k\":\"wrong\"}");
       live.put(0, "c", "{}");
       live.accept(live.encrypt(0, Mutation.of("b", new SecretCommand.DestroyVersions(List.of(1L)))));
-      Backups.fill(whole.replica(), new ByteArrayInputStream(backup(live)));
+      Backups.restore(whole.replica(), new ByteArrayInputStream(backup(live)));
 
       ByteArrayOutputStream earlier = new ByteArrayOutputStream();
       try (LogCopy copy = LogCopy.before(whole.log(), then, directory.resolve("scratch"))) {
         assertThat(copy.state().root()).isEqualTo(root);
         BackupFile.write(copy, Optional.empty(), earlier);
       }
-      Backup read = Backups.fill(back.replica(), new ByteArrayInputStream(earlier.toByteArray()));
+      Backup read = Backups.restore(back.replica(), new ByteArrayInputStream(earlier.toByteArray()));
 
       assertThat(read.signed()).isFalse();
       assertThat(back.state().sequence()).isEqualTo(then + 1);
@@ -253,7 +253,7 @@ class BackupsTest {
 
   private void assertNotRestorable(StoreFixture live, long position, String entryKind) throws Exception {
     try (EventStore whole = EventStore.open(directory.resolve("before-" + entryKind))) {
-      Backups.fill(whole.replica(), new ByteArrayInputStream(backup(live)));
+      Backups.restore(whole.replica(), new ByteArrayInputStream(backup(live)));
       assertThatThrownBy(() -> LogCopy.before(whole.log(), position, directory.resolve("scratch-" + entryKind)).close())
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("entry " + live.store.state().sequence() + " (" + entryKind + ")");

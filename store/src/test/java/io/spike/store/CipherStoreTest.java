@@ -8,7 +8,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Refusal;
@@ -151,7 +151,7 @@ class CipherStoreTest {
   private static boolean canDecrypt(RootKey root, WrappedKey wrapped, byte[] blob) {
     try (SecretBytes key = root.unwrap(wrapped)) {
       return Crypto.decrypt(key, new byte[0], blob, 0).length == TEXT.length;
-    } catch (UnopenableException _) {
+    } catch (DecryptionException _) {
       return false;
     }
   }

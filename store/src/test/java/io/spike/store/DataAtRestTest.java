@@ -8,8 +8,8 @@ import io.spike.store.crypto.ShareCommitments;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.testing.StoreFixture;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,13 +50,13 @@ class DataAtRestTest {
       Header one = written(f, 0, "db/creds");
       Header two = written(f, 0, "db/creds");
       byte[] content = "{\"v\":\"x\"}".getBytes(StandardCharsets.UTF_8);
-      for (Part part : List.of(Part.DESCRIPTOR, Part.VALUE)) {
+      for (PayloadType part : List.of(PayloadType.DESCRIPTOR, PayloadType.VALUE)) {
         assertThat(commitment(one, part)).isNotEqualTo(commitment(two, part));
         assertThat(f.store.log().payload(one.sequence(), part)).isPresent();
         assertThat(commitment(one, part)).isNotEqualTo(Crypto.sha256(content));
       }
-      byte[] a = f.store.log().payload(one.sequence(), Part.VALUE).orElseThrow();
-      byte[] b = f.store.log().payload(two.sequence(), Part.VALUE).orElseThrow();
+      byte[] a = f.store.log().payload(one.sequence(), PayloadType.VALUE).orElseThrow();
+      byte[] b = f.store.log().payload(two.sequence(), PayloadType.VALUE).orElseThrow();
       assertThat(a).hasSameSizeAs(b);
       int equalBytes = 0;
       for (int i = 5; i < a.length; i++) {
@@ -97,8 +97,8 @@ class DataAtRestTest {
     return f.store.log().entry(sequence).orElseThrow().header();
   }
 
-  private static byte[] commitment(Header header, Part part) {
-    return header.parts().stream().filter(info -> info.part() == part).map(PartInfo::commitment).findFirst()
+  private static byte[] commitment(Header header, PayloadType part) {
+    return header.payloads().stream().filter(info -> info.type() == part).map(PayloadInfo::commitment).findFirst()
         .orElseThrow();
   }
 }

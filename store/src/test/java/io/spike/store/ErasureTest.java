@@ -2,7 +2,7 @@ package io.spike.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -39,7 +39,7 @@ class ErasureTest {
       assertThat(isIn(live, destroyed)).isTrue();
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       f.store.replica().copyTo(directory.resolve("flush-2"));
-      f.store.log().dropRemoved();
+      f.store.log().purgeRemoved();
       assertThat(isIn(live, destroyed)).isFalse();
       assertThat(isIn(live, kept)).isTrue();
       f.store.replica().copyTo(directory.resolve("snapshot"));
@@ -61,7 +61,7 @@ class ErasureTest {
           .sequence();
       assertThat(f.store.state().initialized().removed()).isEqualTo(destroy);
       f.store.replica().copyTo(directory.resolve("flush"));
-      f.store.log().dropRemoved();
+      f.store.log().purgeRemoved();
       assertThat(isIn(live, destroyed)).isFalse();
       assertThat(isIn(live, kept)).isTrue();
       assertThat(EventLogReplay.replay(f.store.log(), destroy, directory.resolve("replay")).root())
@@ -79,7 +79,7 @@ class ErasureTest {
         f.put(0, "db", "{}");
       }
       long destroyed = f.accept(inFlight).sequence();
-      assertThat(f.store.log().holds(written, Part.VALUE)).isFalse();
+      assertThat(f.store.log().hasPayload(written, PayloadType.VALUE)).isFalse();
       Outcome.Accepted again = f
           .accept(f.encrypt(0, "once", Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       assertThat(again.repeated()).isTrue();
@@ -107,7 +107,7 @@ class ErasureTest {
 
   private static byte[] stored(StoreFixture f, long version) {
     Secret.Version found = f.store.secrets().find(0, "db").orElseThrow().version(version).orElseThrow();
-    return f.store.log().payload(found.sequence(), Part.VALUE).orElseThrow();
+    return f.store.log().payload(found.sequence(), PayloadType.VALUE).orElseThrow();
   }
 
   private static boolean isIn(Path directory, byte[] bytes) throws IOException {

@@ -7,7 +7,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.Replica.RaftPosition;
@@ -298,7 +298,7 @@ class EventStoreTest {
       byte[] entry = f.store.log().stored(first.sequence()).orElseThrow();
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));
       assertThat(f.store.secrets().value(first)).isEmpty();
-      assertThat(f.store.log().payload(first.sequence(), Part.DESCRIPTOR)).isPresent();
+      assertThat(f.store.log().payload(first.sequence(), PayloadType.DESCRIPTOR)).isPresent();
       assertThat(f.store.log().stored(first.sequence())).contains(entry);
       assertThat(f.value(0, "db", 0)).isEqualTo("{\"v\":\"2\"}");
       assertThat(f.value(0, "db", 1)).isEmpty();

@@ -2,7 +2,7 @@ package io.spike.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.merkle.Proofs;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.policy.PolicyCommand;
@@ -51,8 +51,8 @@ class Invariant06LogNeverRewrittenTest {
         }
         heads.add(new Head(size, f.store.log().tree().root(size)));
       }
-      f.store.log().dropRemoved();
-      long gone = written.stream().filter(sequence -> !f.store.log().holds(sequence, Part.VALUE)).count();
+      f.store.log().purgeRemoved();
+      long gone = written.stream().filter(sequence -> !f.store.log().hasPayload(sequence, PayloadType.VALUE)).count();
       assertThat(gone).as("values that were removed").isGreaterThan(10);
       long size = f.store.state().sequence();
       byte[] root = f.store.log().tree().root(size);

@@ -2,7 +2,7 @@ package io.spike.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.PruneDecider;
@@ -105,6 +105,6 @@ class PrunableValuesTest {
   }
 
   private static List<Long> withValue(StoreFixture f, long... entries) {
-    return LongStream.of(entries).filter(entry -> f.store.log().holds(entry, Part.VALUE)).boxed().toList();
+    return LongStream.of(entries).filter(entry -> f.store.log().hasPayload(entry, PayloadType.VALUE)).boxed().toList();
   }
 }

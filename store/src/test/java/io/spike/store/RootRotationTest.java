@@ -3,7 +3,7 @@ package io.spike.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.store.RootRotation.Earlier;
+import io.spike.store.RootRotation.PriorRequest;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.cluster.RootEpoch;
@@ -153,23 +153,23 @@ class RootRotationTest {
 
   @Test
   void retriesOfLatestRotationAreRecognized() {
-    assertThat(earlier("start", false)).isEqualTo(Earlier.NONE);
+    assertThat(earlier("start", false)).isEqualTo(PriorRequest.NONE);
     rotate(NEXT);
-    assertThat(earlier("start", false)).isEqualTo(Earlier.THE_SAME);
-    assertThat(earlier("start", true)).as("different parameters").isEqualTo(Earlier.ANOTHER);
-    assertThat(earlier("close", false)).isEqualTo(Earlier.THE_SAME);
-    assertThat(earlier("another", false)).isEqualTo(Earlier.NONE);
+    assertThat(earlier("start", false)).isEqualTo(PriorRequest.THE_SAME);
+    assertThat(earlier("start", true)).as("different parameters").isEqualTo(PriorRequest.ANOTHER);
+    assertThat(earlier("close", false)).isEqualTo(PriorRequest.THE_SAME);
+    assertThat(earlier("another", false)).isEqualTo(PriorRequest.NONE);
     assertThat(f.store.rootRotation()
-        .earlier(new Caller("spiffe://spike.ist/spike/pilot/role/superuser/2", "superuser", ""), "start", false))
+        .priorRequest(new Caller("spiffe://spike.ist/spike/pilot/role/superuser/2", "superuser", ""), "start", false))
         .as("request IDs are scoped to the caller")
-        .isEqualTo(Earlier.NONE);
+        .isEqualTo(PriorRequest.NONE);
     f.accept(start(true, Crypto.random(32)));
-    assertThat(earlier("close", false)).as("a request of the previous rotation").isEqualTo(Earlier.NONE);
-    assertThat(earlier("start", true)).isEqualTo(Earlier.THE_SAME);
+    assertThat(earlier("close", false)).as("a request of the previous rotation").isEqualTo(PriorRequest.NONE);
+    assertThat(earlier("start", true)).isEqualTo(PriorRequest.THE_SAME);
   }
 
-  private Earlier earlier(String requestId, boolean dropsRecovery) {
-    return f.store.rootRotation().earlier(StoreFixture.ALICE, requestId, dropsRecovery);
+  private PriorRequest earlier(String requestId, boolean dropsRecovery) {
+    return f.store.rootRotation().priorRequest(StoreFixture.ALICE, requestId, dropsRecovery);
   }
 
   @Test

@@ -11,8 +11,8 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.Usage;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -79,25 +79,25 @@ class ScopeLimitsTest {
   }
 
   private void countPendingScopes() {
-    for (TenantScopes.Place scope : store.store.scopes().uncounted()) {
+    for (TenantScopes.ScopeId scope : store.store.scopes().uncounted()) {
       store.accept(store.encrypt(scope.tenant(), store.store.scopes().count(scope).orElseThrow()));
     }
   }
 
-  private Use use(String folder) {
+  private Usage use(String folder) {
     return store.store.scopes().of(acme).stream().filter(scope -> scope.folder().equals(folder)).findFirst()
-        .orElseThrow().use();
+        .orElseThrow().usage();
   }
 
   /** Recomputes the usage from the secrets' heads, without the stored counters. */
-  private Use recount(String folder) {
-    Use all = Use.NONE;
+  private Usage recount(String folder) {
+    Usage all = Usage.NONE;
     for (String path : store.store.secrets().paths("tenants/acme/" + folder + "/", store.store.state())) {
       Secret secret = store.store.secrets().find(acme, TenantPath.parse(path).path()).orElseThrow();
       List<Secret.Version> retained = secret.versions().stream().filter(Secret.Version::hasValue).toList();
       long bytes = retained.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()
-          .part(Part.VALUE).orElseThrow().size()).sum();
-      all = all.plus(new Use(retained.isEmpty() ? 0 : 1, retained.size(), bytes, 0));
+          .payload(PayloadType.VALUE).orElseThrow().size()).sum();
+      all = all.plus(new Usage(retained.isEmpty() ? 0 : 1, retained.size(), bytes, 0));
     }
     return all;
   }
@@ -155,7 +155,7 @@ class ScopeLimitsTest {
     store.put(acme, "team-ab/x", "{}");
     store.put(acme, "team-a", "{}");
     store.put(acme, "sub/team-a/x", "{}");
-    assertThat(use("team-a")).isEqualTo(Use.NONE);
+    assertThat(use("team-a")).isEqualTo(Usage.NONE);
     store.put(acme, "team-a/x", "{}");
     store.refuse(store.encrypt(acme, write("team-a/y", "{}")), new Refusal.LimitReached(1, MAX_SECRETS, 1, 1));
   }
@@ -212,7 +212,7 @@ class ScopeLimitsTest {
     }
 
     @Override
-    public Optional<byte[]> stored(Part part) {
+    public Optional<byte[]> stored(PayloadType part) {
       onRead.run();
       return delegate.stored(part);
     }
@@ -231,15 +231,15 @@ class ScopeLimitsTest {
     store.accept(limitProposal("team-a", TenantSetting.MAX_SECRETS, 1));
 
     FutureTask<Optional<Mutation>> count = new FutureTask<>(
-        () -> new StoredScopes(log, unsealing::open).count(new TenantScopes.Place(acme, 1)));
+        () -> new StoredScopes(log, unsealing::open).count(new TenantScopes.ScopeId(acme, 1)));
     Thread counting = Thread.ofPlatform().unstarted(count);
-    List<StoredEntry> both = log.withParts(before + 1, before + 2);
-    log.standingStill(() -> {
+    List<StoredEntry> both = log.withPayloads(before + 1, before + 2);
+    log.withApplyPaused(() -> {
       unsealing.applied(List.of(new HookedEntry(both.getFirst(), () -> startAndAwaitDoneOrBlocked(counting)),
           both.getLast()));
       return acme;
     });
-    assertThat(count.get().map(Mutation::command)).contains(new ScopeEvent.ScopeCounted(1, new Use(1, 1, 64, 0)));
+    assertThat(count.get().map(Mutation::command)).contains(new ScopeEvent.ScopeCounted(1, new Usage(1, 1, 64, 0)));
     unsealing.seal();
   }
 
@@ -281,7 +281,7 @@ class ScopeLimitsTest {
         new Misnamed(new SecretCommand.WriteSecret(OptionalLong.empty(), 3), new Blinded(1, 2)),
         "{}".getBytes(UTF_8))));
     limit("team-a", TenantSetting.MAX_SECRETS, 5);
-    assertThat(use("team-a")).isEqualTo(new Use(1, 1, 64, 0));
+    assertThat(use("team-a")).isEqualTo(new Usage(1, 1, 64, 0));
   }
 
   @Test
@@ -328,7 +328,7 @@ class ScopeLimitsTest {
         new Refusal.Malformed());
     store.refuse(store.encrypt(acme, "both", Mutation.of("team-a", new ScopeEvent.ScopeLimited(1, limits)),
         write("team-a/x", "{}")), new Refusal.Malformed());
-    Mutation counted = Mutation.of("team-a", new ScopeEvent.ScopeCounted(1, Use.NONE));
+    Mutation counted = Mutation.of("team-a", new ScopeEvent.ScopeCounted(1, Usage.NONE));
     store.refuse(store.encrypt(acme, counted), new Refusal.Malformed());
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.refuse(store.encrypt(acme, counted), new Refusal.NothingNew());

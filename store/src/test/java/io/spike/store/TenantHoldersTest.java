@@ -81,7 +81,7 @@ class TenantHoldersTest {
 
   private boolean provideKey(byte[] holdersKey) {
     try (SecretBytes secret = SecretBytes.copyOf(holdersKey)) {
-      return f.store.tenantHolders().take(held, secret);
+      return f.store.tenantHolders().supplyKey(held, secret);
     }
   }
 
@@ -109,14 +109,14 @@ class TenantHoldersTest {
     assertThat(f.store.secrets().paths("tenants/", f.store.state())).containsExactly("tenants/other/db");
     assertThat(f.value(other, "db", 0)).isEqualTo("{\"v\":2}");
     assertThat(f.store.unsealing().skippedEntries()).isZero();
-    assertThat(f.store.tenantHolders().lacking()).extracting(Tenant::number).containsExactly(held);
+    assertThat(f.store.tenantHolders().missingKeys()).extracting(Tenant::number).containsExactly(held);
     assertThat(provideKey(Crypto.random(32))).isFalse();
     assertThat(provideKey(f.rootKey())).isFalse();
 
     assertThat(provideKey(key)).isTrue();
     assertThat(f.value(held, "db", 0)).isEqualTo("{\"v\":1}");
     assertThat(f.store.secrets().paths("tenants/", f.store.state())).hasSize(2);
-    assertThat(f.store.tenantHolders().lacking()).isEmpty();
+    assertThat(f.store.tenantHolders().missingKeys()).isEmpty();
   }
 
   @Test
@@ -232,7 +232,7 @@ class TenantHoldersTest {
     assertThat(provideKey(key)).isFalse();
     assertThat(provideKey(next)).isTrue();
 
-    f.accept(f.encrypt(SYSTEM, f.store.tenantHolders().giveBack(held, "held")));
+    f.accept(f.encrypt(SYSTEM, f.store.tenantHolders().release(held, "held")));
     assertThat(tenant().isHeld()).isFalse();
     assertThat(provideKey(next)).isFalse();
     restart();
@@ -247,7 +247,7 @@ class TenantHoldersTest {
     provideKey(key);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
     f.refuse(f.encrypt(SYSTEM, new TenantMutation.MoveKeys("held", new TenantCommand.MoveKeys(
-        new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(), List.of(tenant().life().holders().since())),
+        new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(), List.of(tenant().lifecycle().holders().since())),
         tenant().last()), List.of())), new Refusal.TenantSealed());
     f.accept(f.encrypt(SYSTEM, sealed(0)));
     assertThatThrownBy(() -> f.store.secrets().find(held, "db")).as("the holders' key is required").isInstanceOf(SealedException.class);
@@ -282,7 +282,7 @@ class TenantHoldersTest {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     provideKey(key);
     f.accept(f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(held, "held", 2)));
-    f.accept(f.encrypt(SYSTEM, f.store.tenantHolders().giveBack(held, "held")));
+    f.accept(f.encrypt(SYSTEM, f.store.tenantHolders().release(held, "held")));
     LogState state = f.store.state();
     assertThat(EventLogReplay.replay(f.store.log(), state.sequence(), directory.resolve("scratch")).digest())
         .isEqualTo(state.digest());

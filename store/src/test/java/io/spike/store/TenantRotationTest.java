@@ -7,11 +7,11 @@ import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.PatternForm;
@@ -229,7 +229,7 @@ class TenantRotationTest {
     try (RootKey root = new RootKey(SecretBytes.copyOf(f.rootKey()), cluster.clusterId(), 1)) {
       return root.unwrap(wrapped().values().stream().flatMap(List::stream)
           .filter(key -> key.type() == type && key.tenant() == SYSTEM).findFirst().orElseThrow());
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new AssertionError(e);
     }
   }
@@ -337,7 +337,7 @@ class TenantRotationTest {
     List<Integer> epochs = new ArrayList<>();
     for (long sequence = 1; sequence <= f.store.state().sequence(); sequence++) {
       if (f.store.log().requireEntry(sequence).header().tenant() == number) {
-        for (Part part : List.of(Part.DESCRIPTOR, Part.VALUE)) {
+        for (PayloadType part : List.of(PayloadType.DESCRIPTOR, PayloadType.VALUE)) {
           f.store.log().payload(sequence, part).ifPresent(stored -> epochs.add(Payload.epoch(stored)));
         }
       }
@@ -350,7 +350,7 @@ class TenantRotationTest {
     for (long sequence = 1; sequence <= f.store.state().sequence(); sequence++) {
       Header header = f.store.log().requireEntry(sequence).header();
       List<String> fields = new ArrayList<>();
-      header.parts().forEach(part -> fields.add(part.part() + HexFormat.of().formatHex(part.commitment())));
+      header.payloads().forEach(part -> fields.add(part.type() + HexFormat.of().formatHex(part.commitment())));
       f.store.history().descriptor(sequence).ifPresent(opened -> fields.add(opened.actor() + opened.path()));
       all.put(sequence, fields);
     }

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.Usage;
 import io.spike.store.log.EventLogReplay;
 import io.spike.store.policy.PatternForm;
 import io.spike.store.policy.Permission;
@@ -68,20 +68,20 @@ class TenantUsageTest {
                 Mutation.of("acme", new TenantEvent.TenantChanged(acme, TenantSettings.of(setting, value)))));
   }
 
-  private Use use(int tenant) {
-    return store.store.log().use(tenant);
+  private Usage use(int tenant) {
+    return store.store.log().usage(tenant);
   }
 
   /** Recomputes the usage from the secrets' heads, without the stored counters. */
-  private Use recount(int tenant) {
-    Use all = new Use(0, 0, 0, store.store.policies().of(tenant).all().size());
+  private Usage recount(int tenant) {
+    Usage all = new Usage(0, 0, 0, store.store.policies().of(tenant).all().size());
     for (int path = 0; path < PATHS; path++) {
       Secret secret = store.store.secrets().find(tenant, "p" + path).orElse(null);
       if (secret != null) {
         List<Secret.Version> retained = secret.versions().stream().filter(Secret.Version::hasValue).toList();
         long bytes = retained.stream().mapToLong(version -> store.store.log().requireEntry(version.sequence()).header()
-            .part(Part.VALUE).orElseThrow().size()).sum();
-        all = all.plus(new Use(retained.isEmpty() ? 0 : 1, retained.size(), bytes, 0));
+            .payload(PayloadType.VALUE).orElseThrow().size()).sum();
+        all = all.plus(new Usage(retained.isEmpty() ? 0 : 1, retained.size(), bytes, 0));
       }
     }
     return all;
@@ -113,7 +113,7 @@ class TenantUsageTest {
     for (int i = 0; i < 150; i++) {
       applyRandomMutation(random);
     }
-    assertThat(use(acme)).as("nothing is counted below the required feature level").isEqualTo(Use.NONE);
+    assertThat(use(acme)).as("nothing is counted below the required feature level").isEqualTo(Usage.NONE);
     raiseFeatureLevel();
     for (int i = 0; i < 150; i++) {
       for (int tenant : List.of(0, acme, other)) {
@@ -140,7 +140,7 @@ class TenantUsageTest {
     set(TenantSetting.MAX_VERSIONS, 2);
     store.refuse(store.encrypt(acme, write("b", "{}")), new Refusal.LimitReached(0, 17, 2, 3));
     store.accept(store.encrypt(acme, Mutation.of("b", new SecretCommand.DestroyVersions(List.of(1L, 2L)))));
-    assertThat(use(acme)).isEqualTo(new Use(1, 1, 64, 0));
+    assertThat(use(acme)).isEqualTo(new Usage(1, 1, 64, 0));
     store.put(acme, "c", "{}");
 
     set(TenantSetting.MAX_VERSIONS, 0);

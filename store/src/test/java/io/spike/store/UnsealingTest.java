@@ -7,7 +7,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.entry.Entry;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Database;
@@ -30,7 +30,7 @@ class UnsealingTest {
   /** An entry that throws when its payloads are read. */
   private record FailingEntry(Entry entry) implements StoredEntry {
     @Override
-    public Optional<byte[]> stored(Part part) {
+    public Optional<byte[]> stored(PayloadType part) {
       throw new IllegalStateException("broken on purpose");
     }
   }
@@ -45,7 +45,7 @@ class UnsealingTest {
       long sequence = f.store.state().sequence();
 
       // The rebuild waits for this thread, as it would for the apply thread.
-      f.store.log().standingStill(() -> {
+      f.store.log().withApplyPaused(() -> {
         unsealing.applied(List.of(new FailingEntry(f.store.log().requireEntry(sequence))));
         assertThatThrownBy(unsealing::open).isInstanceOf(SealedException.class);
         return true;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Mutation;
@@ -211,7 +211,7 @@ class VerifyDocumentTest {
   // ---- parts
 
   private static byte[] clear(StoreFixture f, long sequence, int part) throws GeneralSecurityException {
-    byte[] stored = f.store.log().payload(sequence, Part.of(part)).orElseThrow();
+    byte[] stored = f.store.log().payload(sequence, PayloadType.of(part)).orElseThrow();
     assertThat(stored[0]).isEqualTo((byte) 0);
     return content(part, Arrays.copyOfRange(stored, 5, stored.length), commitment(entry(f, sequence), part));
   }
@@ -219,7 +219,7 @@ class VerifyDocumentTest {
   private static byte[] open(StoreFixture f, long sequence, int part, byte[] key, byte[] clusterId)
       throws GeneralSecurityException {
     ByteBuffer e = entry(f, sequence);
-    byte[] stored = f.store.log().payload(sequence, Part.of(part)).orElseThrow();
+    byte[] stored = f.store.log().payload(sequence, PayloadType.of(part)).orElseThrow();
     assertThat(stored[0]).isEqualTo((byte) 1);
     byte[] aad = join("spike/v1/payload".getBytes(US_ASCII), new byte[]{0, 1}, clusterId, bytes(e, 28, 4),
         bytes(e, 35, 16), bytes(e, 33, 2), new byte[]{(byte) part}, Arrays.copyOfRange(stored, 1, 5), bytes(e, 67, 16),

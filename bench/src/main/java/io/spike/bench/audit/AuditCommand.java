@@ -241,7 +241,7 @@ public final class AuditCommand extends BenchVerb {
 
   private static int page(IndexReader found, AuditFilter filter) {
     int[] count = {0};
-    found.walk(filter, null, 20_000, _ -> ++count[0] < PAGE);
+    found.scan(filter, null, 20_000, _ -> ++count[0] < PAGE);
     return count[0];
   }
 

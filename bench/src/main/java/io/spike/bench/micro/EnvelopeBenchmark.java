@@ -8,13 +8,13 @@ import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.LogAtEncryption;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Encrypter;
 import io.spike.store.proposal.Mutation;
@@ -41,7 +41,7 @@ public class EnvelopeBenchmark {
   @SuppressWarnings("NullAway.Init") // set by JMH's call of begin
   private Payload.Context context;
   @SuppressWarnings("NullAway.Init") // likewise
-  private EncryptedPart value;
+  private EncryptedPayload value;
 
   private TenantKeys tenantKeys() {
     try (SecretBytes key = Crypto.randomKey()) {
@@ -54,9 +54,9 @@ public class EnvelopeBenchmark {
   public void begin() {
     Proposal proposal = ProposalReader.decode(ByteString.copyFrom(encrypt())).orElseThrow();
     EncryptedCommand command = proposal.commands().getFirst();
-    context = new Payload.Context(clusterId, TENANT, command.stream(), EntryKind.SECRET_WRITTEN, Part.VALUE,
+    context = new Payload.Context(clusterId, TENANT, command.stream(), EntryKind.SECRET_WRITTEN, PayloadType.VALUE,
         proposal.request(), 0);
-    value = command.part(Part.VALUE).orElseThrow();
+    value = command.payload(PayloadType.VALUE).orElseThrow();
   }
 
   @Benchmark
@@ -66,7 +66,7 @@ public class EnvelopeBenchmark {
   }
 
   @Benchmark
-  public byte[] open() throws UnopenableException {
+  public byte[] open() throws DecryptionException {
     return Payload.decrypt(keys.payloadKey(Subject.SECRET), context, value.info().commitment(), value.stored());
   }
 

@@ -45,7 +45,7 @@ public final class AuditReplay implements Verb {
       console.hint("commands see the state as of " + moment + " until you exit this shell");
     console.out().flush();
     ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
-    CallersEnvironment.giveBack(builder.environment());
+    CallersEnvironment.restore(builder.environment());
     builder.environment().put(ReadArguments.MOMENT, moment.toString());
     try {
       return PassedSignals.run(builder);

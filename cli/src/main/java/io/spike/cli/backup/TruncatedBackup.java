@@ -29,7 +29,7 @@ final class TruncatedBackup {
   static void write(Path file, long sequence, Path scratch, Path earlier) throws IOException {
     try (LogStore log = LogStore.open(scratch.resolve("store"))) {
       try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-        Backups.fill(log, in);
+        Backups.restore(log, in);
       }
       try (LogCopy copy = LogCopy.before(log, sequence, scratch.resolve("replay"));
           OutputStream out = new BufferedOutputStream(Files.newOutputStream(earlier))) {

@@ -18,7 +18,7 @@ public final class Browser {
       program = System.getProperty("os.name").startsWith("Mac") ? "open" : "xdg-open";
     ProcessBuilder browser = new ProcessBuilder(program, url).redirectErrorStream(true)
         .redirectOutput(Redirect.DISCARD);
-    CallersEnvironment.giveBack(browser.environment());
+    CallersEnvironment.restore(browser.environment());
     browser.environment().remove(ActiveContext.TOKEN);
     try {
       browser.start().getOutputStream().close();

@@ -14,7 +14,7 @@ public final class CallersEnvironment {
   private CallersEnvironment() {}
 
   /** Restores the caller's original variables in {@code environment}. */
-  public static void giveBack(Map<String, String> environment) {
+  public static void restore(Map<String, String> environment) {
     List<String> names = new ArrayList<>(ForeignAgents.VARIABLES);
     names.add("LC_ALL");
     for (String name : names) {

@@ -64,7 +64,7 @@ public final class SecretRun extends ClusterVerb {
           variables.add(path, Secrets.get(client, path, 0, true));
         }
         Map<String, String> callers = new HashMap<>(console.environment());
-        CallersEnvironment.giveBack(callers);
+        CallersEnvironment.restore(callers);
         if (!parsed.has(KEEP_TOKEN))
           callers.remove(ActiveContext.TOKEN);
         Map<String, byte[]> set = new HashMap<>();

@@ -46,7 +46,7 @@ final class ChangeHook implements AutoCloseable {
 
   private void run() throws InterruptedException {
     ProcessBuilder program = new ProcessBuilder("/bin/sh", "-c", "exec 1>&2\n" + command).inheritIO();
-    CallersEnvironment.giveBack(program.environment());
+    CallersEnvironment.restore(program.environment());
     // The command usually reads the changed secret, so it uses the same cluster and credential.
     if (context != null)
       ActiveContext.select(context, program.environment());

@@ -197,7 +197,7 @@ public final class TestAuditLog implements AutoCloseable {
     append(0, Mutation.of("", new AuditEvent.RetentionChanged(1, 0)));
     clock += 2 * 86_400 * SECOND;
     append(0, write("later"));
-    propose(store.expired().propose(new ExpiredRecords.Place(0, RetentionHead.Records.ANSWERS), List.of(sequence),
+    propose(store.expired().propose(new ExpiredRecords.Category(0, RetentionHead.Records.ANSWERS), List.of(sequence),
         SUPERUSER));
     sign();
   }
@@ -221,7 +221,7 @@ public final class TestAuditLog implements AutoCloseable {
     }
     append(pepsi, write("it's --node 'x"));
     append(pepsi,
-        Mutation.of(MountTable.NAME, new MetadataCommand.WriteNote(0), MountTable.EMPTY.with("kv/", "kv/").encode()));
+        Mutation.of(MountTable.NAME, new MetadataCommand.WriteMetadata(0), MountTable.EMPTY.with("kv/", "kv/").encode()));
     for (int tenant : List.of(0, pepsi)) {
       append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
@@ -238,16 +238,16 @@ public final class TestAuditLog implements AutoCloseable {
   /** Runs each query against a node's index of the entries under the newest checkpoint. */
   public List<List<Found>> search(List<AuditQuery> queries, Path directory) throws IOException {
     try (AuditIndex index = store.auditIndex(directory)) {
-      index.take(store.log().withParts(1, size()));
+      index.apply(store.log().withPayloads(1, size()));
       List<List<Found>> all = new ArrayList<>();
       for (AuditQuery query : queries) {
         List<Found> found = new ArrayList<>();
         String tenant = query.tenant();
-        index.read().walk(new AuditFilter(tenant == null ? null : store.tenants().number(tenant).orElseThrow(), query.actor(),
+        index.read().scan(new AuditFilter(tenant == null ? null : store.tenants().number(tenant).orElseThrow(), query.actor(),
             query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
             query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to(),
             login -> LoginPattern.selects(query.login(), login)), null, 1000,
-            record -> found.add(new Found(record.place().sequence(), record.place().ordinal())));
+            record -> found.add(new Found(record.position().sequence(), record.position().ordinal())));
         all.add(found);
       }
       return all;

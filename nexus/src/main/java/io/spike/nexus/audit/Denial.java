@@ -1,7 +1,7 @@
 package io.spike.nexus.audit;
 
 import io.spike.store.crypto.Crypto;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.proposal.Caller;
 import io.spike.store.tenant.TenantPath;
 import java.util.HexFormat;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 record Denial(String request, Caller caller, String operation, String resource, int count, long first, long last) {
 
   /** The operation of a record that counts denials without naming them. No request has it. */
-  static final String OVERFLOW = Indexed.OVERFLOW;
+  static final String OVERFLOW = IndexedRecord.OVERFLOW;
 
   private static final int REQUEST_BYTES = 16;
   private static final Pattern TENANT_ROOT = Pattern.compile("tenants/" + TenantPath.NAME.pattern() + "/");

@@ -1,7 +1,7 @@
 package io.spike.nexus.audit;
 
 import io.spike.store.Accesses;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.files.FileTrees;
 import io.spike.store.proposal.Caller;
 import java.io.ByteArrayInputStream;
@@ -99,7 +99,7 @@ final class PendingDenials {
   private List<Denial> read(Path file) throws IOException {
     try {
       return decoded(accesses.decryptBySealTimeKey(Files.readAllBytes(file)));
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       LOG.error("the denials in {} are missing from the audit log: {}", file, e.getMessage());
       return List.of();
     }

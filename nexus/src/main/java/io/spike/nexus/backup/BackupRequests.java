@@ -12,7 +12,7 @@ import io.spike.raft.RaftNode;
 import io.spike.raft.model.PeerReport;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.log.LogPart;
+import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogPosition;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -50,7 +50,7 @@ public final class BackupRequests {
   /** Backs up everything acknowledged before this call. Blocks until the backup is on disk. */
   public Result<Saved> save(Call call) throws Exception {
     reader.confirm(call.deadline());
-    if (!store.backups().possible()) {
+    if (!store.backups().isSupported()) {
       throw Failure.notReady(Reason.UNINITIALIZED,
           "backups require feature level " + FeatureLevel.EPOCHS
               + ", which the cluster has not reached; upgrade all nodes to this version");
@@ -79,11 +79,11 @@ public final class BackupRequests {
   /**
    * Restores the next chunk of a backup into an empty cluster, which resumes from the backup after the last chunk.
    *
-   * @param proposal the output of {@link LogPart#encode}
+   * @param proposal the output of {@link LogChunk#encode}
    * @throws Failure if the chunk is invalid or the cluster cannot accept it
    */
   public LogPosition fill(Call call, byte[] proposal) throws Exception {
-    LogPart part = LogPart.decode(proposal)
+    LogChunk part = LogChunk.decode(proposal)
         .orElseThrow(() -> Failure.badRequest("the request body is not a backup chunk"));
     if (part.number() == 0) {
       requireAllKnow(call.deadline());
@@ -109,7 +109,7 @@ public final class BackupRequests {
     List<PeerReport> reports = Await.on(raft.peers(ASK_PEERS), deadline);
     boolean all = reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream().allMatch(
-            peer -> peer.reachable() && NodeStatus.decode(peer.facts()).featureLevel() >= FeatureLevel.EPOCHS);
+            peer -> peer.reachable() && NodeStatus.decode(peer.status()).featureLevel() >= FeatureLevel.EPOCHS);
     if (!all) {
       throw Failure.notReady(Reason.UNINITIALIZED,
           "all nodes must be reachable and run a version that supports feature level " + FeatureLevel.EPOCHS);

@@ -115,7 +115,7 @@ public final class BackupSpool {
     Path scratch = directory.resolve(UUID.randomUUID().toString());
     try (InputStream in = Files.newInputStream(made.file)) {
       Files.createDirectory(scratch);
-      store.backups().rehearse(new BufferedInputStream(in, BUFFER), scratch);
+      store.backups().testRestore(new BufferedInputStream(in, BUFFER), scratch);
     } finally {
       FileTrees.delete(scratch);
     }

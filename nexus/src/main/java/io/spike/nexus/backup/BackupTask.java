@@ -120,7 +120,7 @@ public final class BackupTask implements AutoCloseable {
     BackupCatalog kept = new BackupCatalog(place, prefix, settings.keep());
     backups = kept.list(Instant.now());
     Instant due = proven().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
-    if (Instant.now().isBefore(due) || !store.backups().possible() || !isMine()) {
+    if (Instant.now().isBefore(due) || !store.backups().isSupported() || !isMine()) {
       return;
     }
     tries.run(() -> make(kept));
@@ -142,7 +142,7 @@ public final class BackupTask implements AutoCloseable {
   /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
   private boolean isMine() throws Exception {
     List<PeerReport> able = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS)).stream()
-        .filter(peer -> peer.reachable() && NodeStatus.decode(peer.facts()).seal() == SealState.UNSEALED).toList();
+        .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).seal() == SealState.UNSEALED).toList();
     return able.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
         .thenComparing(PeerReport::id)).filter(peer -> peer.id().equals(raft.status().self())).isPresent();
   }

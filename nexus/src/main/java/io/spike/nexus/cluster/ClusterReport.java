@@ -78,7 +78,7 @@ public final class ClusterReport {
 
   private Optional<String> growth(List<PeerReport> peers) {
     Map<String, NodeStatus> facts = new TreeMap<>();
-    peers.stream().filter(PeerReport::reachable).forEach(peer -> facts.put(peer.id(), NodeStatus.decode(peer.facts())));
+    peers.stream().filter(PeerReport::reachable).forEach(peer -> facts.put(peer.id(), NodeStatus.decode(peer.status())));
     return StoreGrowth.of(log, Instant.now()).map(growth -> growth.describe() + firstFullDisk(facts));
   }
 
@@ -92,7 +92,7 @@ public final class ClusterReport {
   }
 
   private ClusterNode node(PeerReport peer, Optional<PeerReport> leading, long middleClock, String advice) {
-    NodeStatus facts = peer.reachable() ? NodeStatus.decode(peer.facts()) : NodeStatus.UNKNOWN;
+    NodeStatus facts = peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN;
     String address = facts.address().isEmpty()
         ? node.address(peer.id()).map(URI::toString).orElse("")
         : facts.address();
@@ -124,10 +124,10 @@ public final class ClusterReport {
 
   /** Prefers the leader's view of the Keepers, and falls back to a sealed node that is querying them. */
   private static List<KeeperState> reportedKeepers(List<PeerReport> peers, Optional<PeerReport> leading) {
-    List<KeeperState> states = leading.map(peer -> NodeStatus.decode(peer.facts()).keepers()).orElse(List.of());
+    List<KeeperState> states = leading.map(peer -> NodeStatus.decode(peer.status()).keepers()).orElse(List.of());
     for (PeerReport peer : peers) {
       if (states.isEmpty() && peer.reachable()) {
-        states = NodeStatus.decode(peer.facts()).keepers();
+        states = NodeStatus.decode(peer.status()).keepers();
       }
     }
     return states;

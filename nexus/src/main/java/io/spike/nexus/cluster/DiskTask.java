@@ -84,7 +84,7 @@ public final class DiskTask implements AutoCloseable {
     String self = raft.status().self();
     List<PeerReport> sound = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK)).stream()
         .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(peer -> {
-          NodeStatus facts = NodeStatus.decode(peer.facts());
+          NodeStatus facts = NodeStatus.decode(peer.status());
           return facts.seal() == SealState.UNSEALED && facts.reason().isEmpty();
         }).toList();
     Optional<PeerReport> candidate = candidates.best(sound);

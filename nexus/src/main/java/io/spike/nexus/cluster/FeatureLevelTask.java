@@ -56,7 +56,7 @@ public final class FeatureLevelTask implements AutoCloseable {
     List<PeerReport> reports = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS));
     return reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream()
-            .allMatch(peer -> peer.reachable() && NodeStatus.decode(peer.facts()).featureLevel() >= level);
+            .allMatch(peer -> peer.reachable() && NodeStatus.decode(peer.status()).featureLevel() >= level);
   }
 
   private void raise(Instant deadline) throws Exception {

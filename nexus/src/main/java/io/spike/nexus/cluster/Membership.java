@@ -63,7 +63,7 @@ public final class Membership {
     long end = 0;
     for (PeerReport peer : peers()) {
       end = Math.max(end, peer.applied());
-      NodeStatus facts = NodeStatus.decode(peer.facts());
+      NodeStatus facts = NodeStatus.decode(peer.status());
       all.add(new MemberDetails(peer.id(), MemberDetails.VOTER, peer.id().equals(leader),
           node.address(peer.id()).map(Object::toString).orElse(facts.address()),
           raft.addressOf(peer.id()).orElse(""), facts.zone(), reason(peer, facts)));
@@ -71,8 +71,8 @@ public final class Membership {
     for (Newcomer newcomer : newcomers()) {
       PeerReport report = newcomer.report();
       all.add(new MemberDetails(report.id(), newcomer.admitted() ? MemberDetails.JOINING : MemberDetails.ASKING, false,
-          NodeStatus.decode(report.facts()).address(), newcomer.member().raftAddress(),
-          NodeStatus.decode(report.facts()).zone(), waitsFor(newcomer, end)));
+          NodeStatus.decode(report.status()).address(), newcomer.member().raftAddress(),
+          NodeStatus.decode(report.status()).zone(), waitsFor(newcomer, end)));
     }
     return all;
   }
@@ -111,7 +111,7 @@ public final class Membership {
   public Result<MembersAnswer> add(Call call, String name) throws Exception {
     Optional<Newcomer> newcomer = newcomers().stream().filter(one -> one.member().id().equals(name)).findFirst();
     if (newcomer.isPresent() && newcomer.get().report().reachable()) {
-      int known = NodeStatus.decode(newcomer.get().report().facts()).featureLevel();
+      int known = NodeStatus.decode(newcomer.get().report().status()).featureLevel();
       int level = store.state().initialized().featureLevel();
       if (known < level) {
         throw refused(
@@ -133,7 +133,7 @@ public final class Membership {
     if (notReady != null) {
       throw notReady;
     }
-    order(call, order.asTrial(true));
+    order(call, order.withDryRun(true));
     String warning = order.kind() == MembershipRequest.Kind.REMOVE && !journals.drain(order.node(), call.deadline())
         ? "node " + order.node() + " could not commit its pending access records; audit results that reach back to "
             + "this time are marked as incomplete"
@@ -153,7 +153,7 @@ public final class Membership {
   }
 
   private void order(Call call, MembershipRequest order) throws Exception {
-    Optional<String> no = Await.on(raft.order(order, call.deadline()), call.deadline());
+    Optional<String> no = Await.on(raft.changeMembership(order, call.deadline()), call.deadline());
     if (no.isPresent()) {
       throw refused(no.get());
     }

@@ -40,7 +40,7 @@ public final class PeerStatusCache implements AutoCloseable {
   private Duration look() throws Exception {
     List<PeerReport> peers = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
     for (PeerReport peer : peers) {
-      NodeStatus facts = NodeStatus.decode(peer.facts());
+      NodeStatus facts = NodeStatus.decode(peer.status());
       if (peer.reachable() && !facts.address().isEmpty()) {
         said.put(peer.id(), facts);
         places.put(peer.id(), URI.create(facts.address()));

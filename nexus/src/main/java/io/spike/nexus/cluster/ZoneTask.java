@@ -65,7 +65,7 @@ public final class ZoneTask implements AutoCloseable {
     if (peers.stream().allMatch(PeerReport::reachable)) {
       // An unreachable zone cannot report, so keep the previous finding.
       warning = Stream
-          .of(ZoneSpread.ofVoters(peers.stream().map(peer -> NodeStatus.decode(peer.facts()).zone()).toList()),
+          .of(ZoneSpread.ofVoters(peers.stream().map(peer -> NodeStatus.decode(peer.status()).zone()).toList()),
               ZoneSpread.ofKeepers(zones.keepers(), threshold))
           .flatMap(Optional::stream)
           .collect(Collectors.collectingAndThen(Collectors.joining("; "),
@@ -84,7 +84,7 @@ public final class ZoneTask implements AutoCloseable {
     long applied = raft.status().applied();
     return peers.stream().filter(PeerReport::reachable).filter(peer -> peer.applied() + CAUGHT_UP >= applied)
         .filter(peer -> {
-          NodeStatus facts = NodeStatus.decode(peer.facts());
+          NodeStatus facts = NodeStatus.decode(peer.status());
           return facts.zone().equals(zones.leading()) && facts.seal() == SealState.UNSEALED && facts.reason().isEmpty();
         }).max(Comparator.comparingLong(PeerReport::applied));
   }

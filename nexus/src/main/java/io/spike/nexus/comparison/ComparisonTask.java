@@ -16,7 +16,7 @@ import io.spike.store.log.ComparisonPoint;
 import io.spike.store.log.FrozenRows;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Outcome;
-import io.spike.store.scrub.Pace;
+import io.spike.store.scrub.Throttle;
 import io.spike.store.scrub.Scrub;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -69,7 +69,7 @@ public final class ComparisonTask implements AutoCloseable {
     this.comparisons = comparisons;
     this.clock = clock;
     this.settings = settings;
-    raft.answerOthers(comparisons::answer);
+    raft.setBroadcastHandler(comparisons::answer);
     this.leading = RunCondition.ofLeader(store, raft);
     this.comparing = PeriodicTask.of("comparison", TICK, this::compare).afterFailure(AFTER_FAILURE).start();
     this.reading = PeriodicTask.of("scrub", TICK, this::read).afterFailure(AFTER_FAILURE).asHeavy().start();
@@ -95,7 +95,7 @@ public final class ComparisonTask implements AutoCloseable {
     if (question.isEmpty()) {
       return;
     }
-    for (byte[] answer : Await.on(raft.askOthers(question.get().encode(), ASK), Instant.now().plus(ASK).plus(ASK))) {
+    for (byte[] answer : Await.on(raft.broadcast(question.get().encode(), ASK), Instant.now().plus(ASK).plus(ASK))) {
       comparisons.answered(question.get(), answer);
     }
   }
@@ -158,7 +158,7 @@ public final class ComparisonTask implements AutoCloseable {
 
   private void read(ComparisonPoint point, FrozenRows rows, ScrubRange range) throws InterruptedException {
     try {
-      Scrub.hash(rows, range, new Pace(settings.scrubBytesPerSecond, LONGEST_READ_SECONDS)).ifPresentOrElse(
+      Scrub.hash(rows, range, new Throttle(settings.scrubBytesPerSecond, LONGEST_READ_SECONDS)).ifPresentOrElse(
           digest -> comparisons.read(point, digest), () -> {
             LOG.warn("scrub of {} timed out after {} s; will retry later", range, LONGEST_READ_SECONDS);
             comparisons.notRead(point);

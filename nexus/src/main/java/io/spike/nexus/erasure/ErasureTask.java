@@ -94,7 +94,7 @@ public final class ErasureTask implements AutoCloseable {
     if (unaware) {
       return Optional.of("still checking whether values were destroyed while this node was offline");
     }
-    return behind || raft.files().inherited() != 0
+    return behind || raft.files().lastInheritance() != 0
         ? Optional.of("destroyed values may still be in this node's files")
         : Optional.empty();
   }
@@ -111,9 +111,9 @@ public final class ErasureTask implements AutoCloseable {
     if (cluster == null || status.leader() == null) {
       return;
     }
-    if (raft.files().inherited() != inherited) {
+    if (raft.files().lastInheritance() != inherited) {
       // The files were replaced, so earlier progress no longer applies.
-      inherited = raft.files().inherited();
+      inherited = raft.files().lastInheritance();
       job = null;
       unaware = true;
     }
@@ -185,7 +185,7 @@ public final class ErasureTask implements AutoCloseable {
     long target = store.state().initialized().removed();
     long index = store.log().removedBy();
     LOG.info("erasing data removed by entries up to {}", target);
-    store.log().dropRemoved();
+    store.log().purgeRemoved();
     job = new Job(target, index, inherited == 0 || erasedBefore < target);
     nextStart = System.nanoTime() + interval.toNanos();
     nextAsking = System.nanoTime();

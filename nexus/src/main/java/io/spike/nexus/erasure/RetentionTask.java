@@ -7,7 +7,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.raft.RaftNode;
 import io.spike.store.EventStore;
 import io.spike.store.ExpiredRecords;
-import io.spike.store.ExpiredRecords.Place;
+import io.spike.store.ExpiredRecords.Category;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.log.LogState;
 import io.spike.store.proposal.Caller;
@@ -49,7 +49,7 @@ public final class RetentionTask implements AutoCloseable {
   private final Caller self;
   private final RunningTask running;
   /** The retention settings when the current scans began. */
-  private Map<Place, Integer> metadata = Map.of();
+  private Map<Category, Integer> metadata = Map.of();
   /** For each retention period in days, the entry up to which all expired records are removed. */
   private final Map<Integer, Long> done = new HashMap<>();
   /** Where today's unfinished scans end, by retention period in days. */
@@ -89,7 +89,7 @@ public final class RetentionTask implements AutoCloseable {
     long end = walk.getValue();
     long from = done.getOrDefault(days, 0L);
     long upTo = Math.min(end, from + ENTRIES);
-    for (Map.Entry<Place, List<Long>> found : store.expired().find(metadata, days, from, upTo).entrySet()) {
+    for (Map.Entry<Category, List<Long>> found : store.expired().find(metadata, days, from, upTo).entrySet()) {
       for (int at = 0; at < found.getValue().size(); at += RetentionHead.MAX_REMOVED) {
         remove(found.getKey(),
             found.getValue().subList(at, Math.min(found.getValue().size(), at + RetentionHead.MAX_REMOVED)));
@@ -104,7 +104,7 @@ public final class RetentionTask implements AutoCloseable {
 
   private void begin(LogState view) {
     ExpiredRecords expired = store.expired();
-    Map<Place, Integer> now = expired.metadata();
+    Map<Category, Integer> now = expired.retentionDays();
     if (!now.equals(metadata)) {
       metadata = now;
       done.clear();
@@ -122,13 +122,13 @@ public final class RetentionTask implements AutoCloseable {
     }
   }
 
-  private void remove(Place place, List<Long> entries) throws Exception {
+  private void remove(Category place, List<Long> entries) throws Exception {
     Outcome outcome = writer.control(() -> store.expired().propose(place, entries, self), Instant.now().plus(WRITE));
     if (outcome instanceof Outcome.Refused refused && !(refused.refusal() instanceof Refusal.NothingNew)) {
       throw new IOException(
           "cannot remove expired audit records of tenant " + place.tenant() + ": " + refused.refusal());
     }
-    LOG.info("removed expired audit records ({}) of tenant {} from {} entries", place.which(), place.tenant(),
+    LOG.info("removed expired audit records ({}) of tenant {} from {} entries", place.kind(), place.tenant(),
         entries.size());
   }
 

@@ -22,7 +22,7 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.AuditIndex;
 import io.spike.store.index.IndexReader;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogState;
 import io.spike.store.tenant.Tenant;
 import java.io.UncheckedIOException;
@@ -185,7 +185,7 @@ public final class AuditTrail {
   private AuditPage page(IndexReader found, AuditFilter filter, AuditQuery query, LogState state) throws Failure {
     long limit = query.limit() == 0 ? Limits.MAX_AUDIT_RECORDS : query.limit();
     List<AuditRecord> records = new ArrayList<>();
-    Indexed.Place last = found.walk(filter, place(query.after()), MAX_SCANNED, record -> {
+    IndexedRecord.Position last = found.scan(filter, place(query.after()), MAX_SCANNED, record -> {
       records.add(record(record));
       return records.size() < limit;
     });
@@ -206,8 +206,8 @@ public final class AuditTrail {
 
   private AuditPage counted(IndexReader found, AuditFilter filter, AuditQuery query) throws Failure {
     Map<String, Long> counts = new TreeMap<>();
-    Indexed.Place last = found.walk(filter, place(query.after()), MAX_COUNTED, record -> {
-      counts.merge(key(query.groupBy(), record), (long) record.what().count(), Long::sum);
+    IndexedRecord.Position last = found.scan(filter, place(query.after()), MAX_COUNTED, record -> {
+      counts.merge(key(query.groupBy(), record), (long) record.access().count(), Long::sum);
       return true;
     });
     return new AuditPage(List.of(),
@@ -215,8 +215,8 @@ public final class AuditTrail {
         next(last), 0, 0, null, gaps(filter, found), query.login());
   }
 
-  private String key(String groupBy, Indexed record) {
-    AccessRecord what = record.what();
+  private String key(String groupBy, IndexedRecord record) {
+    AccessRecord what = record.access();
     return switch (groupBy) {
       case "actor" -> what.actor();
       case "login" -> what.login();
@@ -240,7 +240,7 @@ public final class AuditTrail {
     }
     try {
       return index.read().usesOf(path).stream().filter(use -> use.newest().isRead())
-          .map(use -> Clocks.instant(use.newest().place().time())).max(Instant::compareTo);
+          .map(use -> Clocks.instant(use.newest().position().time())).max(Instant::compareTo);
     } catch (UncheckedIOException e) {
       LOG.warn("cannot determine when a secret was last read: {}", e.getMessage());
       return Optional.empty();
@@ -252,22 +252,22 @@ public final class AuditTrail {
   }
 
   /** Converts an indexed record to its API form. */
-  AuditRecord record(Indexed record) {
-    AccessRecord what = record.what();
-    return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.place().sequence()),
-        record.place().ordinal(), Clocks.instant(what.time()), Clocks.instant(what.last()), what.count(),
+  AuditRecord record(IndexedRecord record) {
+    AccessRecord what = record.access();
+    return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.position().sequence()),
+        record.position().ordinal(), Clocks.instant(what.time()), Clocks.instant(what.last()), what.count(),
         tenant(record), what.actor(), what.operation(), what.path(), what.version(),
         what.policy(), what.outcome(), record.node(), what.request(), what.address(), what.presenter(), what.login());
   }
 
-  private String tenant(Indexed record) {
+  private String tenant(IndexedRecord record) {
     return !record.target().isEmpty() && store.tenants().number(record.target()).isPresent()
         ? record.target()
         : store.tenants().name(record.tenant()).orElse("");
   }
 
   /** The page token, which must not reveal a record that the caller may not see. */
-  String next(Indexed.@Nullable Place last) {
+  String next(IndexedRecord.@Nullable Position last) {
     if (last == null) {
       return "";
     }
@@ -276,14 +276,14 @@ public final class AuditTrail {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(store.keys().cipherKeys(0).encrypt(place));
   }
 
-  Indexed.@Nullable Place place(String next) throws Failure {
+  IndexedRecord.@Nullable Position place(String next) throws Failure {
     if (next.isEmpty()) {
       return null;
     }
     try {
       ByteBuffer place = ByteBuffer.wrap(store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(next), 0)
           .orElseThrow(IllegalArgumentException::new));
-      return new Indexed.Place(place.getLong(), place.getLong(), place.getInt());
+      return new IndexedRecord.Position(place.getLong(), place.getLong(), place.getInt());
     } catch (IllegalArgumentException _) {
       throw Failure.badRequest("after must be the 'next' value from a previous response");
     }

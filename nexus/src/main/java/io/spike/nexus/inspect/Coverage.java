@@ -9,7 +9,7 @@ import io.spike.store.audit.RetentionHead;
 import io.spike.store.audit.RetentionHead.Records;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogState;
 import io.spike.store.tenant.SettingPast;
 import io.spike.store.tenant.Tenant;
@@ -54,8 +54,8 @@ final class Coverage {
   /** @param needsDenialDetails whether the query needs more than a count of denials */
   List<AuditGap> gaps(AuditFilter filter, IndexReader found, boolean needsDenialDetails) {
     LogState state = store.state();
-    List<Indexed> lostJournals = new ArrayList<>();
-    Map<Integer, Indexed> missing = missing(filter, found, lostJournals);
+    List<IndexedRecord> lostJournals = new ArrayList<>();
+    Map<Integer, IndexedRecord> missing = missing(filter, found, lostJournals);
     List<AuditGap> gaps = new ArrayList<>();
     for (int number : tenants(filter, state)) {
       Tenant tenant = state.tenants().get(number);
@@ -68,7 +68,7 @@ final class Coverage {
         expired(number, filter).ifPresent(gaps::add);
         Stream.concat(Stream.ofNullable(missing.get(number)),
             lostJournals.stream().filter(lost -> mayAffect(lost, tenant)).limit(1))
-            .max(Comparator.comparingLong(gap -> gap.place().time()))
+            .max(Comparator.comparingLong(gap -> gap.position().time()))
             .ifPresent(newest -> gaps.add(missing(number, newest)));
       }
     }
@@ -102,14 +102,14 @@ final class Coverage {
 
   /** A path outside of {@code tenants/} may also be the name of any tenant's policy. */
   private boolean isOfSystemSecrets(AuditFilter filter, String start) {
-    boolean ofSecrets = AuditFilter.isWord("secret", filter.operation());
+    boolean ofSecrets = AuditFilter.matchesOperation("secret", filter.operation());
     return filter.path().isEmpty()
         ? ofSecrets && !"tenants/".startsWith(start) && !start.startsWith("tenants/")
         : ofSecrets || (filter.operation().isEmpty() && start.contains("/") && store.secrets().find(SYSTEM, start).isPresent());
   }
 
   private boolean existedDuring(Tenant tenant, AuditFilter filter) {
-    long erased = tenant.life().erased();
+    long erased = tenant.lifecycle().erased();
     return (filter.until() == 0 || tenant.created() < filter.until())
         && (filter.to() == 0 || tenant.named() <= filter.to()) && (erased == 0 || reachesBackTo(erased, filter));
   }
@@ -125,7 +125,7 @@ final class Coverage {
           "tenant " + name + " is sealed, so its records are omitted; run 'spike tenant unseal " + name
               + "' to include them");
       case ERASED -> new AuditGap(AuditGap.TENANT_ERASED, name, "tenant " + name + " was erased at "
-          + Clocks.instant(logTime(tenant.life().erased())) + " with all its records; only later times are complete");
+          + Clocks.instant(logTime(tenant.lifecycle().erased())) + " with all its records; only later times are complete");
       case ACTIVE, SUSPENDED -> new AuditGap(AuditGap.TENANT_UNAVAILABLE, name, "tenant " + name
           + " is omitted: this node does not have its keys or has not indexed it yet; retry, or unseal the tenant");
     };
@@ -143,8 +143,8 @@ final class Coverage {
 
   private static boolean selects(AuditFilter filter, Records which) {
     return which == Records.ANSWERS
-        ? !filter.outcome().equals(Indexed.DENIED)
-        : List.of("", AuditFilter.FAILED, Indexed.DENIED).contains(filter.outcome());
+        ? !filter.outcome().equals(IndexedRecord.DENIED)
+        : List.of("", AuditFilter.FAILED, IndexedRecord.DENIED).contains(filter.outcome());
   }
 
   /**
@@ -152,16 +152,16 @@ final class Coverage {
    *
    * @param lostJournals receives the gaps that name no tenant, newest first
    */
-  private static Map<Integer, Indexed> missing(AuditFilter filter, IndexReader found, List<Indexed> lostJournals) {
-    Map<Integer, Indexed> newest = new HashMap<>();
+  private static Map<Integer, IndexedRecord> missing(AuditFilter filter, IndexReader found, List<IndexedRecord> lostJournals) {
+    Map<Integer, IndexedRecord> newest = new HashMap<>();
     found.gaps(filter.since(), gap -> {
-      if (gap.place().sequence() < filter.from()) {
+      if (gap.position().sequence() < filter.from()) {
         return;
       }
-      if (LostJournal.parse(gap.what().path()).isPresent()) {
+      if (LostJournal.parse(gap.access().path()).isPresent()) {
         lostJournals.add(gap);
       } else {
-        Matcher lost = LOST_OF.matcher(gap.what().path());
+        Matcher lost = LOST_OF.matcher(gap.access().path());
         newest.putIfAbsent(lost.find() ? Integer.parseInt(lost.group(1)) : gap.tenant(), gap);
       }
     });
@@ -169,21 +169,21 @@ final class Coverage {
   }
 
   /** A tenant loses nothing with a journal if the node has committed records since the tenant's mode became strict. */
-  private boolean mayAffect(Indexed lostJournal, Tenant tenant) {
-    long reported = lostJournal.place().sequence();
+  private boolean mayAffect(IndexedRecord lostJournal, Tenant tenant) {
+    long reported = lostJournal.position().sequence();
     if (tenant.named() > reported) {
       return false;
     }
     SettingPast mode = SettingPast.of(tenant, TenantSetting.RECORDING, reported, store.log()::requireEntry);
     return mode.value() != RecordingMode.STRICT.ordinal()
-        || mode.since() > LostJournal.parse(lostJournal.what().path()).orElseThrow().lastEntry();
+        || mode.since() > LostJournal.parse(lostJournal.access().path()).orElseThrow().lastEntry();
   }
 
-  private AuditGap missing(int tenant, Indexed newest) {
-    String verb = LostJournal.parse(newest.what().path()).isPresent() ? " may be" : " are";
+  private AuditGap missing(int tenant, IndexedRecord newest) {
+    String verb = LostJournal.parse(newest.access().path()).isPresent() ? " may be" : " are";
     return new AuditGap(AuditGap.RECORDS_MISSING, name(tenant),
-        "records of " + describe(tenant) + " from before " + Clocks.instant(newest.place().time())
-            + verb + " missing from the log; spike audit query --operation '" + Indexed.GAP + "' lists them");
+        "records of " + describe(tenant) + " from before " + Clocks.instant(newest.position().time())
+            + verb + " missing from the log; spike audit query --operation '" + IndexedRecord.GAP + "' lists them");
   }
 
   private AuditGap aggregated(AuditFilter filter, long time) {

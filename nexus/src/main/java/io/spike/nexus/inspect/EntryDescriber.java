@@ -13,7 +13,7 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.metadata.MetadataEvent;
@@ -85,12 +85,12 @@ final class EntryDescriber {
   }
 
   private List<LogEntry.Part> parts(Header header) {
-    return header.parts().stream().map(part -> part(header.sequence(), part)).toList();
+    return header.payloads().stream().map(part -> part(header.sequence(), part)).toList();
   }
 
-  private LogEntry.Part part(long sequence, PartInfo info) {
-    return new LogEntry.Part(info.part().code(), Integer.toUnsignedLong(info.size()),
-        HexFormat.of().formatHex(info.commitment()), store.log().holds(sequence, info.part()));
+  private LogEntry.Part part(long sequence, PayloadInfo info) {
+    return new LogEntry.Part(info.type().code(), Integer.toUnsignedLong(info.size()),
+        HexFormat.of().formatHex(info.commitment()), store.log().hasPayload(sequence, info.type()));
   }
 
   private LogEntry.@Nullable Descriptor descriptor(long sequence) {
@@ -114,7 +114,7 @@ final class EntryDescriber {
       return List.of();
     }
     try {
-      List<AccessRecord> records = store.accesses().in(entry);
+      List<AccessRecord> records = store.accesses().recordsIn(entry);
       // Empty records are counted by an earlier aggregate.
       return IntStream.range(0, records.size()).filter(i -> !records.get(i).actor().isEmpty())
           .mapToObj(i -> access(event.first() + i, records.get(i))).toList();
@@ -180,7 +180,7 @@ final class EntryDescriber {
       case TenantEvent.TenantCreated e -> "tenant " + Integer.toUnsignedString(e.number());
       case TenantEvent.TenantKeyRotated e -> "tenant " + Integer.toUnsignedString(e.tenant()) + ", key epoch "
           + Integer.toUnsignedString(e.epoch());
-      case TenantEvent.PayloadsEncryptedAnew e -> "tenant " + Integer.toUnsignedString(e.tenant()) + ", key epoch "
+      case TenantEvent.PayloadsReencrypted e -> "tenant " + Integer.toUnsignedString(e.tenant()) + ", key epoch "
           + Integer.toUnsignedString(e.epoch()) + ", " + e.payloads().size() + " payloads up to " + e.upTo();
       case TenantEvent.TenantKeyRetired e -> "tenant " + Integer.toUnsignedString(e.tenant()) + ", key epoch "
           + Integer.toUnsignedString(e.epoch()) + ", of entry " + e.entry();
@@ -244,9 +244,9 @@ final class EntryDescriber {
       case AuditEvent.AccessRecorded e ->
         "access records " + e.first() + " to " + e.last() + " of " + e.node() + ", started "
             + Clocks.instant(e.start());
-      case AuditEvent.RetentionChanged e -> "access records " + days(e.answers()) + ", denials " + days(e.denials());
+      case AuditEvent.RetentionChanged e -> "access records " + days(e.accessDays()) + ", denials " + days(e.denialDays());
       case AuditEvent.RecordsRemoved e ->
-        e.which().name().toLowerCase(Locale.ROOT) + " of " + e.entries().size() + " entries, " + e.entries().getFirst()
+        e.records().name().toLowerCase(Locale.ROOT) + " of " + e.entries().size() + " entries, " + e.entries().getFirst()
             + " to " + e.entries().getLast();
     };
   }

@@ -4,7 +4,7 @@ import io.spike.nexus.access.Operation;
 import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditIndex;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
 import io.spike.store.policy.PolicySet;
@@ -42,33 +42,33 @@ public final class Grants {
   }
 
   /** The policy that allowed an indexed record; empty if a role did. */
-  Optional<ActivePolicy> policy(Indexed record) {
+  Optional<ActivePolicy> policy(IndexedRecord record) {
     return alone(record.policyOwner(), record).map(set -> set.all().getFirst());
   }
 
-  private int owner(Indexed record) {
+  private int owner(IndexedRecord record) {
     int tenant = record.tenant() != SYSTEM ? record.tenant() : store.tenants().number(record.target()).orElse(SYSTEM);
     Optional<PolicySet> system = tenant == SYSTEM ? Optional.empty() : alone(SYSTEM, record);
     if (system.isEmpty()) {
       return tenant;
     }
-    boolean byOwn = alone(tenant, record).filter(own -> allows(own, record.what())).isPresent();
-    return byOwn && !(allows(system.get(), record.what()) && applied(system.get().all().getFirst(), tenant, record))
+    boolean byOwn = alone(tenant, record).filter(own -> allows(own, record.access())).isPresent();
+    return byOwn && !(allows(system.get(), record.access()) && applied(system.get().all().getFirst(), tenant, record))
         ? tenant
         : SYSTEM;
   }
 
   /** The system tenant's policies are checked first, except in a tenant that is closed to operators. */
-  private boolean applied(ActivePolicy system, int tenant, Indexed record) {
-    long sequence = record.place().sequence();
+  private boolean applied(ActivePolicy system, int tenant, IndexedRecord record) {
+    long sequence = record.position().sequence();
     return store.history().asOf(sequence).policy(SYSTEM, system.name()).filter(then -> then.version() == system.version())
         .isPresent()
         && Optional.ofNullable(store.state().tenants().get(tenant)).filter(head -> SettingPast
             .of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, store.log()::requireEntry).value() != 0).isEmpty();
   }
 
-  private Optional<PolicySet> alone(int tenant, Indexed record) {
-    return known.computeIfAbsent(new Rule(tenant, record.what().policy()), rule -> {
+  private Optional<PolicySet> alone(int tenant, IndexedRecord record) {
+    return known.computeIfAbsent(new Rule(tenant, record.access().policy()), rule -> {
       Matcher parts = RULE.matcher(rule.text);
       return parts.matches() && store.keys().isOpen(tenant)
           ? store.policies().version(tenant, parts.group(1), Long.parseLong(parts.group(2)), store.state().sequence())

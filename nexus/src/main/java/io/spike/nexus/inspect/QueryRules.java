@@ -9,8 +9,8 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.store.index.AuditFilter;
-import io.spike.store.index.Indexed;
-import io.spike.store.index.OperationWords;
+import io.spike.store.index.IndexedRecord;
+import io.spike.store.index.OperationNames;
 import io.spike.store.tenant.TenantPath;
 import java.time.Instant;
 import java.util.List;
@@ -24,10 +24,10 @@ public final class QueryRules {
   /** Longer than any login; bounds the work per record. */
   private static final int MAX_LOGIN_PATTERN = 512;
   private static final List<String> OUTCOMES = Stream.concat(
-      Stream.of(AuditFilter.DONE, AuditFilter.FAILED, Indexed.DENIED, Indexed.MISSING, Indexed.LOST),
+      Stream.of(AuditFilter.DONE, AuditFilter.FAILED, IndexedRecord.DENIED, IndexedRecord.MISSING, IndexedRecord.LOST),
       Stream.of(ErrorCode.values()).map(ErrorCode::wire)).toList();
   private static final List<String> OPERATIONS = Stream.of(Stream.of(Operation.values()).map(Operation::word),
-      OperationWords.all().stream(), Stream.of(Indexed.GAP, Indexed.OVERFLOW)).flatMap(words -> words).distinct()
+      OperationNames.all().stream(), Stream.of(IndexedRecord.GAP, IndexedRecord.OVERFLOW)).flatMap(words -> words).distinct()
       .sorted().toList();
 
   private QueryRules() {}
@@ -101,7 +101,7 @@ public final class QueryRules {
   }
 
   private static @Nullable String operation(String operation) {
-    if (OPERATIONS.stream().anyMatch(word -> AuditFilter.isWord(operation, word))) {
+    if (OPERATIONS.stream().anyMatch(word -> AuditFilter.matchesOperation(operation, word))) {
       return null;
     }
     String group = operation.split(" ", 2)[0] + " ";

@@ -18,7 +18,7 @@ import io.spike.nexus.secret.Bindings;
 import io.spike.store.EventStore;
 import io.spike.store.entry.Header;
 import io.spike.store.index.AuditFilter;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.policy.Explanation;
 import io.spike.store.policy.RevokedPermission;
 import io.spike.store.policy.Permission;
@@ -53,10 +53,10 @@ public final class Reasons {
   /** @param reference the ID of the denied request */
   public Result<WhyAnswer> why(Call call, String reference) throws Exception {
     return trail.ask(call, (found, _) -> {
-      List<Indexed> denials = new ArrayList<>();
-      AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", Indexed.DENIED, "", reference,
+      List<IndexedRecord> denials = new ArrayList<>();
+      AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", IndexedRecord.DENIED, "", reference,
           "", 0, 0, 0, 0);
-      found.walk(filter, null, ENOUGH, denials::add);
+      found.scan(filter, null, ENOUGH, denials::add);
       List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, found) : List.of();
       if (!gaps.isEmpty()) {
         throw Failure.notFound("no denial with this reference was found, but the search is incomplete: "
@@ -71,16 +71,16 @@ public final class Reasons {
     });
   }
 
-  private WhyAnswer explain(Call call, Indexed denial) {
-    var what = denial.what();
-    long sequence = denial.place().sequence();
+  private WhyAnswer explain(Call call, IndexedRecord denial) {
+    var what = denial.access();
+    long sequence = denial.position().sequence();
     Optional<Permission> wanted = Operation.permission(what.operation());
     List<WhyAnswer.Near> near = new ArrayList<>();
     WhyAnswer.@Nullable Lost lost = null;
     boolean allowedNow = false;
     Optional<AuditGap> closed = store.tenants().number(denial.target()).flatMap(new Coverage(store)::ifClosed);
     if (wanted.isPresent() && closed.isEmpty() && !Authorizer.isDueToToken(what.policy())) {
-      store.history().asOf(sequence).explain(what.actor(), what.path(), wanted.get()).near().stream()
+      store.history().asOf(sequence).explain(what.actor(), what.path(), wanted.get()).nearMisses().stream()
           .filter(each -> mayKnow(call, each.policy().sequence())).map(this::near).forEach(near::add);
       lost = store.policies().lastRevocation(what.actor(), what.path(), wanted.get(), sequence)
           .filter(right -> mayKnow(call, right.ended())).map(this::lost).orElse(null);
@@ -100,7 +100,7 @@ public final class Reasons {
         || store.tenants().number(tenant.get()).equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
   }
 
-  private WhyAnswer.Near near(Explanation.Near near) {
+  private WhyAnswer.Near near(Explanation.NearMiss near) {
     var policy = near.policy();
     return new WhyAnswer.Near(policy.name(), policy.version(), near.missing().words(),
         policy.text().spiffeIdPattern(), policy.text().pathPattern(), author(policy.sequence()),

@@ -26,7 +26,7 @@ import io.spike.store.EventStore;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.IndexReader;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.index.SummedUse;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
@@ -131,7 +131,7 @@ public final class SecretUses {
       Map<String, List<SummedUse>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
           .filter(use -> tenant == null || use.newest().tenant() == tenant)
           .filter(use -> asked.actor().isEmpty() || use.identity().equals(asked.actor()))
-          .collect(Collectors.groupingBy(use -> use.newest().what().path()));
+          .collect(Collectors.groupingBy(use -> use.newest().access().path()));
       List<SecretUse> all = new ArrayList<>();
       byPath.forEach((path, those) -> all.addAll(ofPath(path, those)));
       return new SecretUsesAnswer(all, trail.next(uses.next()), null, gaps());
@@ -149,7 +149,7 @@ public final class SecretUses {
         }
         String path = next.get();
         Predicate<String> revoked = actor -> !mayRead(actor, path);
-        Stream<SummedUse> direct = found.usesOf(path).stream().filter(use -> use.newest().place().time() >= since
+        Stream<SummedUse> direct = found.usesOf(path).stream().filter(use -> use.newest().position().time() >= since
             && (until == 0 || use.first() < until) && revoked.test(use.identity()));
         ofPath(path, Stream.concat(direct, exports.of(path, revoked).stream()).toList()).stream()
             .filter(use -> use.state() == State.CURRENT).forEach(uses::add);
@@ -170,7 +170,7 @@ public final class SecretUses {
       Map<Long, Exposure.Found> versions = exposure.of(path, versions(uses));
       return uses.stream().map(use -> use(use, isOfWholeTenant(use)
           ? new Exposure.Found(worstExported(path, use.identity()), null)
-          : Objects.requireNonNull(versions.get(use.newest().what().version())))).toList();
+          : Objects.requireNonNull(versions.get(use.newest().access().version())))).toList();
     }
 
     /** The worst state among all versions that an actor exported from the tenant at {@code root}. */
@@ -184,7 +184,7 @@ public final class SecretUses {
     }
 
     private SecretUse use(SummedUse use, Exposure.Found exposed) {
-      AccessRecord newest = use.newest().what();
+      AccessRecord newest = use.newest().access();
       boolean exported = use.newest().isExport();
       SecretUse.Carried carried = exposed.carried();
       // Key names are part of a secret's content, which auditors do not get.
@@ -192,7 +192,7 @@ public final class SecretUses {
         carried = new SecretUse.Carried(carried.version(), carried.keyCount(), List.of(), carried.assumed());
       }
       return new SecretUse(newest.path(), use.identity(), exported || use.newest().isRead(), exported,
-          newest.version(), use.count(), Clocks.instant(use.first()), Clocks.instant(use.newest().place().time()),
+          newest.version(), use.count(), Clocks.instant(use.first()), Clocks.instant(use.newest().position().time()),
           newest.policy(), grants.policy(use.newest()).map(SecretUses.this::position).orElse(NONE), exposed.state(),
           mayRead(use.identity(), isOfWholeTenant(use) ? TenantRestore.example(newest.path()) : newest.path()),
           carried, use.tokenOf());
@@ -200,11 +200,11 @@ public final class SecretUses {
   }
 
   private static boolean isOfWholeTenant(SummedUse use) {
-    return use.newest().isExport() && use.newest().what().version() == 0;
+    return use.newest().isExport() && use.newest().access().version() == 0;
   }
 
   private static Set<Long> versions(Collection<SummedUse> uses) {
-    return uses.stream().map(use -> use.newest().what().version()).collect(Collectors.toSet());
+    return uses.stream().map(use -> use.newest().access().version()).collect(Collectors.toSet());
   }
 
   private boolean mayRead(String actor, String path) {
@@ -252,7 +252,7 @@ public final class SecretUses {
       }
       List<WhoCanAnswer.Admitting> patterns = new ArrayList<>();
       deciding.forEach((owner, set) -> set.all().stream().filter(policy -> admits(policy, path, wanted))
-          .filter(policy -> bound.isEmpty() || policy.isAboutCaller(bound))
+          .filter(policy -> bound.isEmpty() || policy.matchesCaller(bound))
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               bound.isEmpty() ? policy.text().spiffeIdPattern() : "^" + bound.replace(".", "\\.") + "$",
               position(policy)))
@@ -305,15 +305,15 @@ public final class SecretUses {
   private static boolean admits(ActivePolicy policy, String path, Permission wanted) {
     String inner = TenantPath.find(path).map(TenantPath::path).orElse(path);
     return policy.text().permits(wanted)
-        && policy.isAboutPath(policy.text().form() == PatternForm.FULL ? path : inner);
+        && policy.matchesPath(policy.text().form() == PatternForm.FULL ? path : inner);
   }
 
   /** When each identity was last seen. */
   private Map<String, Long> seen(IndexReader found, @Nullable Integer confined) {
     Map<String, Long> seen = new HashMap<>();
     for (int tenant : confined == null ? store.state().tenants().keySet() : List.of(confined)) {
-      for (Indexed record : found.seen(tenant)) {
-        seen.merge(record.what().actor(), record.place().time(), Math::max);
+      for (IndexedRecord record : found.seen(tenant)) {
+        seen.merge(record.access().actor(), record.position().time(), Math::max);
       }
     }
     return seen;

@@ -16,7 +16,7 @@ import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.secret.Bindings;
 import io.spike.store.EventStore;
 import io.spike.store.index.AuditFilter;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.log.LogState;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.Permission;
@@ -64,7 +64,7 @@ public final class Simulation {
       AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", "", "", "", "",
           AuditTrail.nanos(since), 0, 0, 0);
       Run run = new Run(changed(call, change, view.state()));
-      Indexed.Place last = found.walk(filter, trail.place(after), MAX, run::take);
+      IndexedRecord.Position last = found.scan(filter, trail.place(after), MAX, run::take);
       return new SimulateAnswer(run.effects(), run.accesses, trail.next(last), null,
           trail.gapsInDetails(filter, found));
     });
@@ -120,8 +120,8 @@ public final class Simulation {
       this.then = then;
     }
 
-    boolean take(Indexed record) {
-      var what = record.what();
+    boolean take(IndexedRecord record) {
+      var what = record.access();
       Optional<Permission> wanted = Operation.permission(what.operation());
       if (wanted.isPresent() && !what.actor().isEmpty()) {
         accesses += what.count();
@@ -134,8 +134,8 @@ public final class Simulation {
       return true;
     }
 
-    private Optional<Effect> effect(Indexed record, Permission wanted, Instant last) {
-      var what = record.what();
+    private Optional<Effect> effect(IndexedRecord record, Permission wanted, Instant last) {
+      var what = record.access();
       AccessKey asked = new AccessKey(what.actor(), what.operation(), what.path());
       if (seen.containsKey(asked)) {
         return Optional.empty();

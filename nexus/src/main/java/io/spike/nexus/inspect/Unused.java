@@ -59,7 +59,7 @@ public final class Unused {
     Optional<Secret> secret = view.tenant(place.tenant()).flatMap(tenant -> view.secret(tenant, place.path()))
         .filter(Secret::isLive);
     long read = found.usesOf(path).stream().filter(use -> use.newest().isRead())
-        .mapToLong(use -> use.newest().place().time()).max().orElse(0);
+        .mapToLong(use -> use.newest().position().time()).max().orElse(0);
     return secret.filter(there -> isUnused(there.updated(), read, since))
         .map(there -> new UnusedAnswer.Unused(path, Clocks.instant(there.updated()), instant(read)));
   }

@@ -1,7 +1,7 @@
 package io.spike.nexus.journal;
 
 import io.spike.store.audit.AccessRecord;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class Frame {
   }
 
   /** Adds the next record, as {@link AccessRecord#encode} wrote it. */
-  void add(byte[] record) throws UnopenableException {
+  void add(byte[] record) throws DecryptionException {
     if (folds && isFolded(AccessRecord.decode(record))) {
       records.add(FOLDED);
       return;
@@ -61,7 +61,7 @@ final class Frame {
     if (others == null) {
       like.place = records.size();
     }
-    like.others = others == null ? one : others.and(one);
+    like.others = others == null ? one : others.merge(one);
     return others != null;
   }
 

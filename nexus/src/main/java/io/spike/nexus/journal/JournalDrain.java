@@ -43,7 +43,7 @@ public final class JournalDrain {
       if (node.equals(raft.status().self())) {
         drainThisNode();
       } else {
-        Await.on(raft.ask(node, REQUEST.clone(), TIMEOUT), Instant.now().plus(TIMEOUT));
+        Await.on(raft.runTask(node, REQUEST.clone(), TIMEOUT), Instant.now().plus(TIMEOUT));
       }
       return true;
     } catch (InterruptedException e) {

@@ -11,7 +11,7 @@ import io.spike.store.EventStore;
 import io.spike.store.audit.AccessHead;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -278,7 +278,7 @@ public final class JournalTask implements AutoCloseable {
       }
       try {
         frame.add(store.accesses().decrypt(record.tenant(), record.encrypted()));
-      } catch (UnopenableException _) {
+      } catch (DecryptionException _) {
         break;
       }
     }

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import java.util.Collection;
@@ -29,21 +29,21 @@ final class TenantMetrics implements MultiCollector {
   private static final int SYSTEM = 0;
 
   private final Supplier<Collection<Tenant>> tenants;
-  private final IntFunction<Use> uses;
+  private final IntFunction<Usage> uses;
   private final IntFunction<Optional<String>> names;
 
   TenantMetrics(EventStore store) {
-    this(() -> store.state().tenants().values(), store.log()::use, store.tenants()::name);
+    this(() -> store.state().tenants().values(), store.log()::usage, store.tenants()::name);
   }
 
   /** The lookups take a tenant's number. */
-  TenantMetrics(Supplier<Collection<Tenant>> tenants, IntFunction<Use> uses, IntFunction<Optional<String>> names) {
+  TenantMetrics(Supplier<Collection<Tenant>> tenants, IntFunction<Usage> uses, IntFunction<Optional<String>> names) {
     this.tenants = tenants;
     this.uses = uses;
     this.names = names;
   }
 
-  private record Filled(String name, Tenant tenant, Use use) {
+  private record Filled(String name, Tenant tenant, Usage use) {
 
     /** The used fraction of the tenant's nearest limit; 0 without limits. */
     double share() {

@@ -111,7 +111,7 @@ public final class MountAliases {
       }
       try {
         return writer.write(call, tenant, Mutation.because(description, MountTable.NAME,
-            new MetadataCommand.WriteNote(current.sequence()), next.encode())).map(_ -> true);
+            new MetadataCommand.WriteMetadata(current.sequence()), next.encode())).map(_ -> true);
       } catch (RefusedException e) {
         if (!(e.refusal() instanceof Refusal.VersionConflict)) {
           throw e;

@@ -22,7 +22,7 @@ import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.MovedSecret.State;
 import io.spike.store.move.Origin;
-import io.spike.store.move.TenantPart;
+import io.spike.store.move.TenantChunk;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
 import io.spike.store.policy.ActivePolicy;
@@ -84,7 +84,7 @@ public final class TenantExport {
       List<TenantImport.Loss> notCarried) {}
 
   public Result<ImportKey> importKey() {
-    return new Result<>(store.tenantParts().importKey(), store.state().position());
+    return new Result<>(store.tenantChunks().importKey(), store.state().position());
   }
 
   /** Exports one chunk; {@code after} is the previous chunk's {@code next}, empty for the first. */
@@ -96,16 +96,16 @@ public final class TenantExport {
     int number = store.tenants().number(tenant).orElseThrow(Tenants::unknown);
     Tenant record = Optional.ofNullable(view.tenants().get(number)).orElseThrow(Tenants::unknown);
     TenantClosedException.requireKeys(record.state());
-    Origin origin = store.tenantParts().origin(tenant, place.sequence, place.file);
+    Origin origin = store.tenantChunks().origin(tenant, place.sequence, place.file);
     GrowingPart growing = new GrowingPart(origin, number, place);
     Optional<Place> next = growing.fill();
     TenantDescription description = place.number == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
     byte[] metadata = place.number == 0 ? metadata(number, MetadataFields.ALL) : new byte[0];
-    try (TenantPart part = new TenantPart(origin, place.number, next.isEmpty(), description, metadata, growing.secrets,
+    try (TenantChunk part = new TenantChunk(origin, place.number, next.isEmpty(), description, metadata, growing.secrets,
         growing.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
         next.isEmpty() ? PartLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
         growing.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
-      return new Result<>(new Part(store.tenantParts().encrypt(part, taker), next.map(Place::toString).orElse(""),
+      return new Result<>(new Part(store.tenantChunks().encrypt(part, taker), next.map(Place::toString).orElse(""),
           growing.begun, growing.versions, next.isEmpty() ? omissions(record, view) : List.of()),
           view.position());
     }
@@ -122,12 +122,12 @@ public final class TenantExport {
   }
 
   private byte[] metadata(int tenant, String name) {
-    return store.metadata().find(tenant, name).map(StoredMetadata.Note::text).orElse(new byte[0]);
+    return store.metadata().find(tenant, name).map(StoredMetadata.Versioned::text).orElse(new byte[0]);
   }
 
   private MovedControls controls(Tenant tenant) {
     RetentionHead retention = store.log().retention(tenant.number());
-    return new MovedControls(retention.answers(), retention.denials(), tenant.isHeld());
+    return new MovedControls(retention.accessDays(), retention.denialDays(), tenant.isHeld());
   }
 
   private static TenantSettings carried(Tenant tenant) {

@@ -27,13 +27,13 @@ import io.spike.store.EventStore;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.MovedControls;
 import io.spike.store.move.MovedPolicy;
 import io.spike.store.move.MovedSecret;
 import io.spike.store.move.Origin;
-import io.spike.store.move.TenantPart;
+import io.spike.store.move.TenantChunk;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.policy.ActivePolicy;
@@ -122,7 +122,7 @@ public final class TenantImport {
    * @param dryRun whether to report what would be done without changing anything
    */
   public Result<Taken> take(Call call, byte[] encrypted, String logKey, boolean dryRun) throws Exception {
-    try (TenantPart part = open(encrypted)) {
+    try (TenantChunk part = open(encrypted)) {
       if (!logKey.isEmpty() && !logKey.equals(part.origin().logKey())) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS,
             "the export chunk is signed by a different log key than expected: " + part.origin().logKey());
@@ -140,15 +140,15 @@ public final class TenantImport {
     }
   }
 
-  private TenantPart open(byte[] encrypted) throws Failure {
+  private TenantChunk open(byte[] encrypted) throws Failure {
     try {
-      TenantPart part = store.tenantParts().decrypt(encrypted);
+      TenantChunk part = store.tenantChunks().decrypt(encrypted);
       if (!TenantPath.NAME.matcher(part.origin().tenant()).matches()) {
         part.close();
         throw Failure.badRequest("the export chunk has an invalid tenant name");
       }
       return part;
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw Failure.badRequest("the export chunk is corrupt or was encrypted for another cluster: " + e.getMessage());
     }
   }
@@ -171,7 +171,7 @@ public final class TenantImport {
   private final class Taking {
 
     private final Call call;
-    private final TenantPart part;
+    private final TenantChunk part;
     private final boolean dryRun;
     private final String root;
     private final Counting versionCount = new Counting();
@@ -180,7 +180,7 @@ public final class TenantImport {
     private final List<String> warnings = new ArrayList<>();
     private LogPosition reached = store.state().position();
 
-    Taking(Call call, TenantPart part, boolean dryRun) {
+    Taking(Call call, TenantChunk part, boolean dryRun) {
       this.call = call;
       this.part = part;
       this.dryRun = dryRun;
@@ -230,7 +230,7 @@ public final class TenantImport {
       SecretAttributes attributes;
       try {
         attributes = MetadataFields.decode(secret.metadata()).attributes();
-      } catch (UnopenableException _) {
+      } catch (DecryptionException _) {
         losses.add(new Loss("secret " + full, "this version cannot read its metadata"));
         return;
       }
@@ -259,7 +259,7 @@ public final class TenantImport {
     }
 
     /** Neither the imported nor the existing values may come under the other side's type or binding. */
-    private boolean hasOtherConsumer(int tenant, String path, SecretAttributes imported) throws UnopenableException {
+    private boolean hasOtherConsumer(int tenant, String path, SecretAttributes imported) throws DecryptionException {
       long sequence = store.metadata().sequence(tenant, MetadataFields.name(path));
       if (sequence == 0) {
         return store.secrets().find(tenant, path).isPresent() && !SecretAttributes.NONE.hasConsumerOf(imported);
@@ -309,7 +309,7 @@ public final class TenantImport {
       if (store.metadata().sequence(tenant.get(), name) == 0) {
         try {
           reached = writer.write(call, step("terms/" + name), tenant.get(),
-              List.of(Mutation.of(name, new MetadataCommand.WriteNote(0), metadata))).position();
+              List.of(Mutation.of(name, new MetadataCommand.WriteMetadata(0), metadata))).position();
           return;
         } catch (RefusedException e) {
           if (!(e.refusal() instanceof Refusal.VersionConflict)) {
@@ -382,13 +382,13 @@ public final class TenantImport {
       int tenant = record.number();
       MovedControls wanted = part.controls();
       RetentionHead here = store.log().retention(tenant);
-      if ((wanted.answerDays() == 0 && wanted.denialDays() == 0)
-          || (here.answers() == wanted.answerDays() && here.denials() == wanted.denialDays())) {
+      if ((wanted.accessDays() == 0 && wanted.denialDays() == 0)
+          || (here.accessDays() == wanted.accessDays() && here.denialDays() == wanted.denialDays())) {
         return;
       }
       if (here.last() != 0) {
-        losses.add(conflict("audit retention in days (access records/denials)", here.answers() + "/" + here.denials(),
-            wanted.answerDays() + "/" + wanted.denialDays()));
+        losses.add(conflict("audit retention in days (access records/denials)", here.accessDays() + "/" + here.denialDays(),
+            wanted.accessDays() + "/" + wanted.denialDays()));
       } else if (wouldExpireRecords(record, wanted)) {
         losses.add(
             new Loss("audit retention",
@@ -396,14 +396,14 @@ public final class TenantImport {
                     + "audit retention'"));
       } else if (!dryRun) {
         reached = writer.write(call, step("retention"), tenant, List.of(Mutation.of(part.origin().tenant(),
-            new AuditEvent.RetentionChanged(wanted.answerDays(), wanted.denialDays())))).position();
+            new AuditEvent.RetentionChanged(wanted.accessDays(), wanted.denialDays())))).position();
       }
     }
 
     private boolean wouldExpireRecords(Tenant record, MovedControls wanted) {
       long now = Math.max(store.state().logTime(), Clocks.nanos(InstantSource.system()));
       long age = Duration.ofNanos(now - record.created()).toDays();
-      return LongStream.of(wanted.answerDays(), wanted.denialDays()).anyMatch(days -> days > 0 && days <= age);
+      return LongStream.of(wanted.accessDays(), wanted.denialDays()).anyMatch(days -> days > 0 && days <= age);
     }
 
     private static Loss conflict(String what, Object here, Object exported) {

@@ -75,7 +75,7 @@ public final class PolicyChecks {
       return explanation;
     }
     Optional<Integer> tenant = store.tenants().number(scope.get().tenant());
-    return new Explanation(explanation.allowing(), explanation.near().stream()
+    return new Explanation(explanation.allowing(), explanation.nearMisses().stream()
         .filter(near -> tenant
             .equals(Optional.of(store.log().requireEntry(near.policy().sequence()).header().tenant()))
             && OwnPolicies.has(call, near.policy().text()))
@@ -140,7 +140,7 @@ public final class PolicyChecks {
       int outer = policy.text().form() == PatternForm.FULL ? 0 : root.length();
       String prefix = root.substring(0, outer) + policy.pathPrefix();
       boolean stopped = store.secrets().anyPath(prefix.startsWith(root) ? prefix : root,
-          path -> ++lookedAt > MAX_LOOKED_AT || policy.isAboutPath(path.substring(outer)));
+          path -> ++lookedAt > MAX_LOOKED_AT || policy.matchesPath(path.substring(outer)));
       unchecked += lookedAt > MAX_LOOKED_AT ? 1 : 0;
       return stopped;
     }

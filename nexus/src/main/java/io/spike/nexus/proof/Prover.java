@@ -22,7 +22,7 @@ import io.spike.store.crypto.SealedException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.projection.OpenedDescriptor;
 import io.spike.store.tenant.Tenant;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class Prover {
     Header header = EntryCodec.decode(stored).header();
     Optional<OpenedDescriptor> descriptor = descriptor(sequence);
     List<OpenedPart> parts = descriptor
-        .map(d -> List.of(new OpenedPart(Part.DESCRIPTOR.code(), d.salt(), d.content()))).orElse(List.of());
+        .map(d -> List.of(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content()))).orElse(List.of());
     return new AuditBundle(AuditBundle.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
         head.checkpoint(), sequence, stored, store.log().tree().inclusion(sequence - 1, head.size()), parts,
         record(header, descriptor));
@@ -132,7 +132,7 @@ public final class Prover {
         .toList();
     return new AuditSpan(outside.isEmpty() ? AuditSpan.FORMAT : AuditSpan.FORMAT_WITH_SUPPORT,
         LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        head.checkpoint(), first, store.log().tree().beside(leaves, head.size()), entries, outside);
+        head.checkpoint(), first, store.log().tree().multiProof(leaves, head.size()), entries, outside);
   }
 
   /** The entries outside of a span that a verifier needs: those that name its tenants, and those that removed its records. */
@@ -152,7 +152,7 @@ public final class Prover {
     for (int number : tenants) {
       Tenant tenant = Objects.requireNonNull(store.state().tenants().get(number));
       support.add(tenant.named());
-      support.add(tenant.life().erased());
+      support.add(tenant.lifecycle().erased());
       removed.getOrDefault(number, Set.of()).forEach(which -> support.add(newestRemoval(number, which)));
     }
     support.removeIf(at -> at == 0 || (at >= first && at <= last));
@@ -162,7 +162,7 @@ public final class Prover {
   /** Records expire oldest first, so the newest removal accounts for all earlier ones. */
   private long newestRemoval(int tenant, Records which) {
     Entry entry = store.log().requireEntry(store.log().retention(tenant).last());
-    while (!(entry.event() instanceof AuditEvent.RecordsRemoved removal && removal.which() == which)) {
+    while (!(entry.event() instanceof AuditEvent.RecordsRemoved removal && removal.records() == which)) {
       entry = store.log().requireEntry(entry.header().previous());
     }
     return entry.header().sequence();
@@ -192,8 +192,8 @@ public final class Prover {
       next++;
     }
     return new AuditHistory(AuditHistory.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        checkpoint, Integer.toUnsignedLong(tenant), first, next - 1, store.log().tree().beside(leaves, size), entries,
-        store.tenantParts().signHistory(size, tenant, first, next - 1, leaves.stream().map(leaf -> leaf + 1).toList()));
+        checkpoint, Integer.toUnsignedLong(tenant), first, next - 1, store.log().tree().multiProof(leaves, size), entries,
+        store.tenantChunks().signHistory(size, tenant, first, next - 1, leaves.stream().map(leaf -> leaf + 1).toList()));
   }
 
   private static long size(AuditSpan.Entry entry) {
@@ -211,11 +211,11 @@ public final class Prover {
       return new AuditSpan.Entry(stored(at), List.of(), new byte[0], List.of());
     }
     List<OpenedPart> parts = new ArrayList<>();
-    store.history().descriptor(at).ifPresent(d -> parts.add(new OpenedPart(Part.DESCRIPTOR.code(), d.salt(), d.content())));
+    store.history().descriptor(at).ifPresent(d -> parts.add(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content())));
     if (withText && entry.header().kind() == EntryKind.POLICY_WRITTEN) {
-      store.history().policyText(at).ifPresent(text -> parts.add(new OpenedPart(Part.VALUE.code(), text.salt(), text.content())));
+      store.history().policyText(at).ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.content())));
     }
-    Optional<AccessFrame> frame = store.log().holds(at, Part.VALUE) ? store.accesses().frame(entry) : Optional.empty();
+    Optional<AccessFrame> frame = store.log().hasPayload(at, PayloadType.VALUE) ? store.accesses().frame(entry) : Optional.empty();
     return new AuditSpan.Entry(stored(at), parts, frame.map(AccessFrame::seed).orElse(new byte[0]),
         frame.map(AccessFrame::records).orElse(List.of()));
   }

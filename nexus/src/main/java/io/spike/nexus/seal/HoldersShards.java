@@ -110,7 +110,7 @@ public final class HoldersShards implements AutoCloseable {
       LOG.warn("{} submitted an invalid shard for tenant {}: {}", caller.spiffeId(), number, fault);
       return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
     }
-    if (tenant.state() != Tenant.State.SEALED && store.tenantHolders().isHere(number)) {
+    if (tenant.state() != Tenant.State.SEALED && store.tenantHolders().hasKey(number)) {
       return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.get().threshold(), 0, true, "");
     }
     ShardCollection current = collection(tenant, shareSet.get(), status.term());
@@ -160,7 +160,7 @@ public final class HoldersShards implements AutoCloseable {
    */
   private void open(Tenant tenant, ShardCollection complete, Caller caller, Instant deadline) throws Exception {
     try (SecretBytes key = complete.key()) {
-      if (!store.tenantHolders().take(tenant.number(), key)) {
+      if (!store.tenantHolders().supplyKey(tenant.number(), key)) {
         throw new IllegalStateException(
             "the shards match their commitments but do not reconstruct the tenant-held key");
       }
@@ -181,7 +181,7 @@ public final class HoldersShards implements AutoCloseable {
   }
 
   private void look() throws Exception {
-    List<Tenant> now = store.tenantHolders().lacking();
+    List<Tenant> now = store.tenantHolders().missingKeys();
     lacking.keySet().retainAll(now.stream().map(Tenant::number).toList());
     if (!now.isEmpty()) {
       List<PeerReport> others = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK)).stream()
@@ -202,12 +202,12 @@ public final class HoldersShards implements AutoCloseable {
     for (PeerReport peer : others) {
       try {
         byte[] key = peer.reachable()
-            ? Await.on(raft.ask(peer.id(), new SealTask.AskHoldersKey(tenant).encode(), ASK), Instant.now().plus(ASK))
+            ? Await.on(raft.runTask(peer.id(), new SealTask.AskHoldersKey(tenant).encode(), ASK), Instant.now().plus(ASK))
             : new byte[0];
         silent |= !peer.reachable();
         if (key.length == SealTask.SECRET) {
           try (SecretBytes found = SecretBytes.take(key)) {
-            if (store.tenantHolders().take(tenant, found)) {
+            if (store.tenantHolders().supplyKey(tenant, found)) {
               return true;
             }
             silent = true;
@@ -233,13 +233,13 @@ public final class HoldersShards implements AutoCloseable {
     }
     reader.confirm(deadline);
     // The key holders may have supplied it meanwhile.
-    for (Tenant tenant : store.tenantHolders().lacking()) {
+    for (Tenant tenant : store.tenantHolders().missingKeys()) {
       if (tenant.number() == number) {
         set(tenant, true, "no node has the key of its holders any more", self, deadline);
         LOG.warn("tenant {} is sealed until {} of its key holders submit their shards: no node has the "
             + "tenant-held key any more",
             number,
-            tenant.life().holders().threshold());
+            tenant.lifecycle().holders().threshold());
       }
     }
   }

@@ -44,7 +44,7 @@ final class KeyHandover {
       boolean all = true;
       for (PeerReport peer : peers) {
         boolean holds = peer.id().equals(raft.status().self())
-            || peer.reachable() && NodeStatus.decode(peer.facts()).holdsKey();
+            || peer.reachable() && NodeStatus.decode(peer.status()).holdsKey();
         all &= holds || peer.reachable() && give(peer.id());
       }
       return all;
@@ -65,7 +65,7 @@ final class KeyHandover {
       task = new SealTask.TakeKey(store.state().sequence(), key).encode();
     }
     try {
-      byte[] answer = Await.on(raft.ask(peer, task, TAKE), Instant.now().plus(TAKE).plus(ASK_PEERS));
+      byte[] answer = Await.on(raft.runTask(peer, task, TAKE), Instant.now().plus(TAKE).plus(ASK_PEERS));
       boolean taken = answer.length == 1 && answer[0] == 1;
       LOG.info("node {} {} the root key", peer, taken ? "has" : "did not accept");
       return taken;

@@ -81,7 +81,7 @@ public final class KeyRotations {
   }
 
   private boolean isDone(Call call, Caller caller, boolean drops) throws Failure {
-    return switch (store.rootRotation().earlier(caller, call.requestId(), drops)) {
+    return switch (store.rootRotation().priorRequest(caller, call.requestId(), drops)) {
       case NONE -> false;
       case THE_SAME -> true;
       case ANOTHER ->

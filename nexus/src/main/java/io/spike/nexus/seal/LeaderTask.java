@@ -148,7 +148,7 @@ public final class LeaderTask implements AutoCloseable {
         ? new ShardReconciler(keepers, List.of(newest), rotation == null ? 0 : rotation.from().number(), again)
         : new ShardReconciler(keepers, List.of(distribution(cluster, rotation.from()), newest), 0, again);
     if (current != null) {
-      fresh.countOnFrom(current);
+      fresh.inheritCounts(current);
     }
     caredFor = now;
     care = fresh;
@@ -198,7 +198,7 @@ public final class LeaderTask implements AutoCloseable {
           .stream()
           .filter(peer -> peer.reachable() && !peer.id().equals(status.self()))
           // Not "unsealed": no node is until a leader with the key has distributed the shards.
-          .filter(peer -> NodeStatus.decode(peer.facts()).holdsKey())
+          .filter(peer -> NodeStatus.decode(peer.status()).holdsKey())
           .max(Comparator.comparingLong(PeerReport::applied));
       if (candidate.isPresent()) {
         LOG.info("this leader is sealed; transferring leadership to {}", candidate.get().id());

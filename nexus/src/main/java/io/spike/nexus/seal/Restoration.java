@@ -116,7 +116,7 @@ public final class Restoration implements AutoCloseable {
     }
     byte[] task = new SealTask.GiveShard(tenant, index, shard, caller, left.toMillis()).encode();
     try {
-      return ShardReceipt.decode(Await.on(raft.ask(leader, task, left), deadline));
+      return ShardReceipt.decode(Await.on(raft.runTask(leader, task, left), deadline));
     } catch (UnavailableException e) {
       // Retrying is safe: a shard may be submitted twice.
       LOG.info("leader {} did not accept a shard: {}", leader, e.getMessage());

@@ -51,7 +51,7 @@ final class RestoreShardCount {
 
   private SealTask.ShardsHeld tell(String peer, SealTask.ShardsHeld now) throws InterruptedException {
     try {
-      byte[] before = Await.on(raft.ask(peer, now.encode(), ASK), Instant.now().plus(ASK).plus(ASK));
+      byte[] before = Await.on(raft.runTask(peer, now.encode(), ASK), Instant.now().plus(ASK).plus(ASK));
       return SealTask.decode(before) instanceof SealTask.ShardsHeld known ? known : NONE;
     } catch (InterruptedException e) {
       throw e;

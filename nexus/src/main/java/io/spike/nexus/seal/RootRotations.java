@@ -81,7 +81,7 @@ public final class RootRotations {
     if (cluster.rotation() != null) {
       throw underWay(cluster);
     }
-    Optional<String> fault = ShardReconciler.faultOfTwoDeals(keepers, cluster.threshold());
+    Optional<String> fault = ShardReconciler.findRotationRisk(keepers, cluster.threshold());
     if (fault.isPresent()) {
       throw Failure.of(ErrorCode.ENTITY_EXISTS, fault.get());
     }

@@ -74,13 +74,13 @@ public final class TenantKeyHolding {
         ShareCommitments shareSet = ShareCommitments.of(store.state().initialized().clusterId(), HoldersKey.EPOCH,
             threshold,
             shards);
-        store.tenantHolders().expect(number, key);
+        store.tenantHolders().stageKey(number, key);
         write(call, number, () -> isDone(number, shards),
             tenant -> store.tenantHolders().hold(tenant, name, shareSet, key));
-        store.tenantHolders().take(number, key);
+        store.tenantHolders().supplyKey(number, key);
       }
     } finally {
-      store.tenantHolders().expectNoMore(number);
+      store.tenantHolders().unstageKey(number);
       shards.forEach(SecretBytes::close);
     }
     LOG.warn("tenant {} now uses a tenant-held key with a threshold of {} of {} shards", number, threshold,
@@ -126,7 +126,7 @@ public final class TenantKeyHolding {
   public void giveBack(Call call, String name) throws Exception {
     int number = own(call, name);
     if (record(number).isHeld()) {
-      write(call, number, () -> !record(number).isHeld(), tenant -> store.tenantHolders().giveBack(tenant, name));
+      write(call, number, () -> !record(number).isHeld(), tenant -> store.tenantHolders().release(tenant, name));
       LOG.warn("tenant {} no longer uses a tenant-held key; only the root key protects its keys", number);
     }
   }

@@ -196,7 +196,7 @@ public final class TenantRotations {
     Tenant tenant = store.tenantRotation().after(looked);
     looked = tenant.number();
     if (tenant.isReencrypting() || tenant.isWithoutKeys()
-        || tenant.isHeld() && !store.tenantHolders().isHere(tenant.number())) {
+        || tenant.isHeld() && !store.tenantHolders().hasKey(tenant.number())) {
       return null;
     }
     Optional<String> name = store.tenants().name(tenant.number());
@@ -226,7 +226,7 @@ public final class TenantRotations {
   }
 
   private static boolean isOlderThanHolders(Tenant tenant) {
-    return tenant.isHeld() && tenant.rotated() < tenant.life().holders().since();
+    return tenant.isHeld() && tenant.rotated() < tenant.lifecycle().holders().since();
   }
 
   /** Returns whether the step succeeded. */

@@ -14,7 +14,7 @@ import io.spike.store.EventStore;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proposal.Caller;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,7 +104,7 @@ public final class Verification {
   private static Optional<byte[]> open(SecretBytes key, byte[] encrypted) {
     try {
       return Optional.of(Crypto.decrypt(key, NO_AAD, encrypted, 0));
-    } catch (UnopenableException _) {
+    } catch (DecryptionException _) {
       return Optional.empty();
     }
   }

@@ -6,7 +6,7 @@ import io.spike.nexus.log.Clocks;
 import io.spike.nexus.log.ReadView;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.secret.Secret;
@@ -86,7 +86,7 @@ public final class MetadataReader {
       // Decrypt outside the lock: a listing may need many records.
       try {
         fields = MetadataFields.decode(store.metadata().text(sequence));
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         throw new IllegalStateException("cannot read the metadata in entry " + sequence + ": " + e.getMessage(), e);
       }
       synchronized (cache) {

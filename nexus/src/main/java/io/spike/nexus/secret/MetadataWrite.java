@@ -26,7 +26,7 @@ record MetadataWrite(MetadataUpdate update, byte[] arguments, boolean isDefaults
     MetadataFields next = update.of(old);
     MetadataRules.validate(old, next);
     return new Plan(List.of(isDefaults
-        ? Mutation.of(MetadataFields.ALL, new MetadataCommand.WriteNote(secret.defaultsSequence()),
+        ? Mutation.of(MetadataFields.ALL, new MetadataCommand.WriteMetadata(secret.defaultsSequence()),
             next.at(secret.time()).encode())
         : context.newMetadata(next.at(secret.time()))), false);
   }

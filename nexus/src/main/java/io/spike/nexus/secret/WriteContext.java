@@ -47,7 +47,7 @@ record WriteContext(String path, VersionSelection selection, SecretState secret,
   }
 
   Mutation newMetadata(MetadataFields next) {
-    return Mutation.of(MetadataFields.name(path), new MetadataCommand.WriteNote(secret.metadataSequence()),
+    return Mutation.of(MetadataFields.name(path), new MetadataCommand.WriteMetadata(secret.metadataSequence()),
         next.encode());
   }
 

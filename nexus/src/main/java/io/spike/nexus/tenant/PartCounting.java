@@ -53,7 +53,7 @@ public final class PartCounting implements AutoCloseable {
    * @throws TimeoutException if the deadline passes first; the leader finishes the count
    */
   void count(int tenant, String folder, Instant deadline) throws Exception {
-    Optional<TenantScopes.Place> place = store.scopes().place(tenant, folder)
+    Optional<TenantScopes.ScopeId> place = store.scopes().id(tenant, folder)
         .filter(store.scopes().uncounted()::contains);
     if (place.isPresent()) {
       write(place.get(), Await.on(counts.of(place.get()), deadline));
@@ -63,7 +63,7 @@ public final class PartCounting implements AutoCloseable {
   /** A failure on one scope does not stop the others from being counted. */
   private void countAll() throws Exception {
     List<Exception> failures = new ArrayList<>();
-    for (TenantScopes.Place place : store.scopes().uncounted()) {
+    for (TenantScopes.ScopeId place : store.scopes().uncounted()) {
       Tenant tenant = store.state().tenants().get(place.tenant());
       if (tenant != null && tenant.state() == Tenant.State.ACTIVE) {
         try {
@@ -78,7 +78,7 @@ public final class PartCounting implements AutoCloseable {
     }
   }
 
-  private void write(TenantScopes.Place place, Optional<Mutation> mutation) throws Exception {
+  private void write(TenantScopes.ScopeId place, Optional<Mutation> mutation) throws Exception {
     if (mutation.isPresent()) {
       // Counting many secrets may take longer than a write.
       Instant deadline = Instant.now().plus(WRITE);
@@ -87,7 +87,7 @@ public final class PartCounting implements AutoCloseable {
   }
 
   /** Returns a sequence number at which the scope is counted. */
-  private long write(TenantScopes.Place place, Mutation mutation, Instant deadline) throws Exception {
+  private long write(TenantScopes.ScopeId place, Mutation mutation, Instant deadline) throws Exception {
     try {
       return writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
           _ -> new Writer.Authorized(place.tenant(), self)).sequence();

@@ -16,18 +16,18 @@ import java.util.function.Function;
  */
 final class RunningCounts implements AutoCloseable {
 
-  private final Function<TenantScopes.Place, Optional<Mutation>> count;
-  private final Map<TenantScopes.Place, CompletableFuture<Optional<Mutation>>> running = new ConcurrentHashMap<>();
+  private final Function<TenantScopes.ScopeId, Optional<Mutation>> count;
+  private final Map<TenantScopes.ScopeId, CompletableFuture<Optional<Mutation>>> running = new ConcurrentHashMap<>();
   /** Counting is CPU-bound and must not starve requests. */
   private final ExecutorService counters = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors(),
       Thread.ofPlatform().daemon().name("part-counter").factory());
 
-  RunningCounts(Function<TenantScopes.Place, Optional<Mutation>> count) {
+  RunningCounts(Function<TenantScopes.ScopeId, Optional<Mutation>> count) {
     this.count = count;
   }
 
   /** The result of this scope's running count, starting one if needed. */
-  CompletableFuture<Optional<Mutation>> of(TenantScopes.Place place) {
+  CompletableFuture<Optional<Mutation>> of(TenantScopes.ScopeId place) {
     CompletableFuture<Optional<Mutation>> found = running.computeIfAbsent(place,
         _ -> CompletableFuture.supplyAsync(() -> count.apply(place), counters));
     return found.whenComplete((_, _) -> running.remove(place, found));

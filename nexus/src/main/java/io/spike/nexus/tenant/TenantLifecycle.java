@@ -120,7 +120,7 @@ public final class TenantLifecycle {
       Tenant tenant = record(store.state(), tenants.known(name));
       if (tenant.state() == Tenant.State.SEALED) {
         throw Failure.of(ErrorCode.TENANT_SEALED,
-            "unsealing this tenant requires " + tenant.life().holders().threshold()
+            "unsealing this tenant requires " + tenant.lifecycle().holders().threshold()
                 + " shards from its key holders; submit them with 'spike tenant unseal'");
       }
     }
@@ -185,7 +185,7 @@ public final class TenantLifecycle {
   }
 
   private TenantView view(String name, Tenant tenant) {
-    return new TenantView(name, tenant, store.tenants().describe(tenant), store.metadataLimits().use(tenant.number()));
+    return new TenantView(name, tenant, store.tenants().describe(tenant), store.metadataLimits().usage(tenant.number()));
   }
 
   private static Tenant record(LogState state, int number) throws Failure {

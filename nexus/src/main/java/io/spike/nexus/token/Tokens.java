@@ -15,7 +15,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.store.EventStore;
 import io.spike.store.StoredMetadata;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.LogState;
 import io.spike.store.metadata.MetadataCommand;
@@ -213,8 +213,8 @@ public final class Tokens {
       LogState state = store.state();
       Lookup lookup = last;
       if (lookup == null || lookup.state != state) {
-        Optional<StoredMetadata.Note> stored = store.metadata().find(SYSTEM, name);
-        lookup = new Lookup(state, stored.map(StoredMetadata.Note::sequence).orElse(0L), stored.map(Tokens::until));
+        Optional<StoredMetadata.Versioned> stored = store.metadata().find(SYSTEM, name);
+        lookup = new Lookup(state, stored.map(StoredMetadata.Versioned::sequence).orElse(0L), stored.map(Tokens::until));
         last = lookup;
       }
       return lookup;
@@ -268,10 +268,10 @@ public final class Tokens {
     return store.metadata().find(SYSTEM, TokenExpiry.name(hash)).map(Tokens::until);
   }
 
-  private static long until(StoredMetadata.Note note) {
+  private static long until(StoredMetadata.Versioned note) {
     try {
       return TokenExpiry.decode(note.text()).until();
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("metadata in entry " + note.sequence() + ": " + e.getMessage(), e);
     }
   }
@@ -318,13 +318,13 @@ public final class Tokens {
   private boolean write(Call call, String text, long until) throws Exception {
     String name = TokenExpiry.name(hash(text));
     while (true) {
-      StoredMetadata.@Nullable Note old = store.metadata().find(SYSTEM, name).orElse(null);
+      StoredMetadata.@Nullable Versioned old = store.metadata().find(SYSTEM, name).orElse(null);
       if (old != null && until(old) == 0) {
         return until == 0;
       }
       try {
         Await.on(store.log().await(writer.write(call, SYSTEM, Mutation.of(name,
-            new MetadataCommand.WriteNote(old == null ? 0 : old.sequence()), new TokenExpiry(until).encode()))
+            new MetadataCommand.WriteMetadata(old == null ? 0 : old.sequence()), new TokenExpiry(until).encode()))
             .position()
             .sequence()), call.deadline());
         return true;

@@ -3,7 +3,7 @@ package io.spike.nexus.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.entry.EntryKind;
-import io.spike.store.index.OperationWords;
+import io.spike.store.index.OperationNames;
 import io.spike.store.metadata.MetadataEvent;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.MountTable;
@@ -35,11 +35,11 @@ class OperationWordsTest {
   @ParameterizedTest
   @EnumSource
   void entryKindMapsToWritingOperation(EntryKind kind) {
-    assertThat(WORDS.contains(OperationWords.of(kind))).isEqualTo(!INTERNAL_KINDS.contains(kind));
+    assertThat(WORDS.contains(OperationNames.of(kind))).isEqualTo(!INTERNAL_KINDS.contains(kind));
   }
 
   private static String changed(TenantSetting setting, long value) {
-    return OperationWords.of(new TenantEvent.TenantChanged(1, TenantSettings.of(setting, value)), "acme");
+    return OperationNames.of(new TenantEvent.TenantChanged(1, TenantSettings.of(setting, value)), "acme");
   }
 
   @Test
@@ -51,12 +51,12 @@ class OperationWordsTest {
         .containsExactly(Operation.TENANT_SUSPEND.word(), Operation.TENANT_RESUME.word(), Operation.TENANT_SEAL.word(),
             Operation.TENANT_UNSEAL.word(), Operation.TENANT_CLOSE.word(), Operation.TENANT_OPEN.word(),
             Operation.TENANT_BREAK_GLASS.word(), Operation.TENANT_UPDATE.word());
-    MetadataEvent metadata = new MetadataEvent.NoteWritten();
-    assertThat(List.of(OperationWords.of(metadata, MetadataFields.name("a")), OperationWords.of(metadata, MetadataFields.ALL),
-        OperationWords.of(metadata, TokenExpiry.name("a"))))
+    MetadataEvent metadata = new MetadataEvent.MetadataWritten();
+    assertThat(List.of(OperationNames.of(metadata, MetadataFields.name("a")), OperationNames.of(metadata, MetadataFields.ALL),
+        OperationNames.of(metadata, TokenExpiry.name("a"))))
         .containsExactly(Operation.SECRET_TERMS.word(), Operation.TENANT_TERMS.word(), Operation.TOKEN_CHANGE.word());
-    assertThat(OperationWords.of(metadata, MountTable.NAME)).isEqualTo(Operation.MOUNT_CHANGE.word());
-    assertThat(List.of(OperationWords.of(moved(2), "acme"), OperationWords.of(moved(0), "acme")))
+    assertThat(OperationNames.of(metadata, MountTable.NAME)).isEqualTo(Operation.MOUNT_CHANGE.word());
+    assertThat(List.of(OperationNames.of(moved(2), "acme"), OperationNames.of(moved(0), "acme")))
         .containsExactly(Operation.TENANT_HOLD_KEY.word(), Operation.TENANT_RETURN_KEY.word());
   }
 

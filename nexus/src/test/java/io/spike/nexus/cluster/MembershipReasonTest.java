@@ -26,7 +26,7 @@ class MembershipReasonTest {
   void unadmittedOrUnreachableNodeGetsReason() {
     assertThat(waitsFor(false, 0)).contains("spike operator members add nexus-4");
     assertThat(Membership.waitsFor(
-        new Newcomer(new Member("nexus-4", "d:8555"), true, PeerReport.silent("nexus-4", "")), 70))
+        new Newcomer(new Member("nexus-4", "d:8555"), true, PeerReport.unreachable("nexus-4", "")), 70))
         .contains("unreachable at its advertised address");
   }
 }

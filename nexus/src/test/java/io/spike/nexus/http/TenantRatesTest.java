@@ -17,7 +17,7 @@ class TenantRatesTest {
 
   private static Tenant tenant(int number, long max) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
-        new Tenant.Life(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0, Tenant.Holders.NONE));
+        new Tenant.Lifecycle(TenantSettings.of(TenantSetting.MAX_REQUESTS, max), 0, 0, 0, 0, Tenant.Holders.NONE));
   }
 
   /** Sends a thousand requests within one second and returns how many are admitted. */

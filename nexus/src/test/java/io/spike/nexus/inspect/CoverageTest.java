@@ -17,7 +17,7 @@ import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.index.AuditFilter;
 import io.spike.store.index.AuditIndex;
-import io.spike.store.index.Indexed;
+import io.spike.store.index.IndexedRecord;
 import io.spike.store.index.Overflows;
 import io.spike.store.log.BatchFrame;
 import io.spike.store.log.Replica.RaftPosition;
@@ -106,7 +106,7 @@ class CoverageTest {
   }
 
   private void catchUpIndex() {
-    index.take(store.log().withParts(index.position() + 1, store.state().sequence()));
+    index.apply(store.log().withPayloads(index.position() + 1, store.state().sequence()));
   }
 
   private List<String> gaps(AuditFilter filter) {
@@ -121,14 +121,14 @@ class CoverageTest {
     long later = clock;
     clock += Duration.ofDays(2).toNanos();
     put(0, "db/creds");
-    apply(store.expired().propose(new ExpiredRecords.Place(acme, Records.ANSWERS), List.of(old),
+    apply(store.expired().propose(new ExpiredRecords.Category(acme, Records.ANSWERS), List.of(old),
         NODE));
     catchUpIndex();
 
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_expired acme");
     assertThat(gaps(AuditFilter.done(acme, 0, 0))).containsExactly("records_expired acme");
     assertThat(gaps(AuditFilter.done(null, later, 0))).isEmpty();
-    assertThat(gaps(new AuditFilter(null, "", "", "", "", Indexed.DENIED, "", "", "", 0, 0, 0, 0))).isEmpty();
+    assertThat(gaps(new AuditFilter(null, "", "", "", "", IndexedRecord.DENIED, "", "", "", 0, 0, 0, 0))).isEmpty();
     assertThat(gaps(new AuditFilter(null, "", "db/creds", "", "", "", "", "", "", 0, 0, 0, 0))).isEmpty();
   }
 
@@ -136,7 +136,7 @@ class CoverageTest {
   void lostRecordsAreGapOfTheirTenant() throws IOException {
     int other = createTenant("other");
     record(acme, 5, "secret get", "tenants/acme/db", "");
-    record(0, 1, Indexed.GAP, "record 1 of tenant " + other + " and start 1 to 3", "lost: no keys");
+    record(0, 1, IndexedRecord.GAP, "record 1 of tenant " + other + " and start 1 to 3", "lost: no keys");
     catchUpIndex();
     assertThat(gaps(AuditFilter.ALL)).containsExactly("records_missing acme", "records_missing other");
     assertThat(gaps(AuditFilter.done(other, 0, 0))).containsExactly("records_missing other");
@@ -148,7 +148,7 @@ class CoverageTest {
     createTenant("other");
     apply(
         encrypt(acme,
-            new DenialMutation("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock))));
+            new DenialMutation("", IndexedRecord.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock))));
     catchUpIndex();
     assertThat(gaps(ofPath("tenants/acme/db", ""))).containsExactly("denials_aggregated ");
     assertThat(gaps(ofPath("tenants/acme/db", AuditFilter.DONE))).isEmpty();
@@ -158,7 +158,7 @@ class CoverageTest {
 
   private void overflow(int tenant, Caller caller) throws IOException {
     apply(store.requests().encrypt(tenant, caller, "r" + clock, clock + 1_000_000_000, store.state(),
-        List.of(new DenialMutation("", Indexed.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
+        List.of(new DenialMutation("", IndexedRecord.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
     clock += 1_000_000_000;
   }
 
@@ -220,7 +220,7 @@ class CoverageTest {
     assertThat(isIncomplete(acme, OTHER, "")).isFalse();
     assertThat(isIncomplete(other, "", "")).isFalse();
     assertThat(isIncomplete(null, "", "db")).isFalse();
-    List<Indexed> readByEveryQuery = new ArrayList<>();
+    List<IndexedRecord> readByEveryQuery = new ArrayList<>();
     index.read().gaps(0, readByEveryQuery::add);
     assertThat(readByEveryQuery).isEmpty();
   }
@@ -251,7 +251,7 @@ class CoverageTest {
     setStrict("strict", strict);
     long lastEntry = record(acme, 1, "secret get", "tenants/acme/db", "");
     setStrict("strict-since", createTenant("strict-since"));
-    record(0, 1, Indexed.GAP, new LostJournal("nexus-1", lastEntry).text(), "lost: its machine restarted");
+    record(0, 1, IndexedRecord.GAP, new LostJournal("nexus-1", lastEntry).text(), "lost: its machine restarted");
     createTenant("later");
     catchUpIndex();
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.spike.store.crypto.SealedException;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -22,7 +22,7 @@ class TenantMetricsTest {
 
   private static Tenant tenant(int number, TenantSetting limit, long max) {
     return new Tenant(number, 1, 1, 1, 1, 1, 1, 0, 0,
-        new Tenant.Life(TenantSettings.of(limit, max), 0, 0, 0, 0, Tenant.Holders.NONE));
+        new Tenant.Lifecycle(TenantSettings.of(limit, max), 0, 0, 0, 0, Tenant.Holders.NONE));
   }
 
   private static List<GaugeDataPointSnapshot> points(TenantMetrics metrics, String name) {
@@ -34,7 +34,7 @@ class TenantMetricsTest {
   void tenantsNearestToLimitAreReported() {
     List<Tenant> tenants = IntStream.rangeClosed(1, MANY)
         .mapToObj(i -> tenant(i, i == MANY ? TenantSetting.MAX_SECRETS : TenantSetting.MAX_BYTES, 1000)).toList();
-    TenantMetrics metrics = new TenantMetrics(() -> tenants, number -> new Use(number, number, number, 0),
+    TenantMetrics metrics = new TenantMetrics(() -> tenants, number -> new Usage(number, number, number, 0),
         number -> Optional.of("t" + number));
 
     assertThat(points(metrics, "spike_tenant_bytes")).hasSize(RequestMetrics.MAX_TENANTS)
@@ -46,7 +46,7 @@ class TenantMetricsTest {
   @ParameterizedTest
   @CsvSource({"MAX_SECRETS, 0.1", "MAX_VERSIONS, 0.2", "MAX_BYTES, 0.3", "MAX_POLICIES, 0.4", "MAX_REQUESTS, 0.0"})
   void usedRatioCoversEveryStorageLimit(TenantSetting limit, double share) {
-    TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, limit, 10)), _ -> new Use(1, 2, 3, 4),
+    TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, limit, 10)), _ -> new Usage(1, 2, 3, 4),
         _ -> Optional.of("t"));
     assertThat(points(metrics, "spike_tenant_limit_used_ratio")).singleElement()
         .returns(share, GaugeDataPointSnapshot::getValue);
@@ -54,7 +54,7 @@ class TenantMetricsTest {
 
   @Test
   void sealedNodeReportsNoTenants() {
-    TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, TenantSetting.MAX_BYTES, 1)), _ -> Use.NONE,
+    TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, TenantSetting.MAX_BYTES, 1)), _ -> Usage.NONE,
         _ -> {
           throw new SealedException("sealed");
         });

@@ -34,7 +34,7 @@ class SecretWriteTest {
   private static final byte[] JSON = "{\"k\":\"v\"}".getBytes(UTF_8);
   private static final Failure NO_SECRET = Failure.notFound("no secret");
   private static final Command WRITE = new SecretCommand.WriteSecret(ANY, 10);
-  private static final Command WRITE_METADATA = new MetadataCommand.WriteNote(METADATA_SEQUENCE);
+  private static final Command WRITE_METADATA = new MetadataCommand.WriteMetadata(METADATA_SEQUENCE);
 
   private @Nullable Secret stored;
   private MetadataFields metadata = MetadataFields.NONE;

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 class RunningCountsTest {
 
-  private static final TenantScopes.Place SCOPE = new TenantScopes.Place(1, 1);
+  private static final TenantScopes.ScopeId SCOPE = new TenantScopes.ScopeId(1, 1);
 
   @Test
   void concurrentRequestsShareOneCount() {
-    List<TenantScopes.Place> counted = new CopyOnWriteArrayList<>();
+    List<TenantScopes.ScopeId> counted = new CopyOnWriteArrayList<>();
     CompletableFuture<Optional<Mutation>> end = new CompletableFuture<>();
     try (RunningCounts counts = new RunningCounts(scope -> {
       counted.add(scope);

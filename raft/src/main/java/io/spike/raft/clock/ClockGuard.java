@@ -29,7 +29,7 @@ public final class ClockGuard {
   /** The clock skew above which it is reported. */
   static final Duration TOLERANCE = Duration.ofMillis(500);
   /** A slower round trip makes the clock reading too imprecise. */
-  public static final Duration LONGEST_ROUND = Duration.ofMillis(200);
+  public static final Duration MAX_ROUND_TRIP = Duration.ofMillis(200);
   private static final long NONE = -1;
 
   private final String self;
@@ -44,12 +44,12 @@ public final class ClockGuard {
   record Reading(long own, long median) {
 
     /** Whether it is too far ahead to be used for timestamps. */
-    boolean limited() {
+    boolean isAhead() {
       return own > median + TOLERANCE.toNanos();
     }
 
     /** Whether it is so far behind that log time would fall behind the others' clocks. */
-    boolean behind() {
+    boolean isBehind() {
       return own < median - TOLERANCE.toNanos();
     }
   }
@@ -66,9 +66,9 @@ public final class ClockGuard {
   }
 
   /** Records a peer's clock when it responded; {@code sentAt} is the monotonic clock when the request was sent. */
-  void heard(String peer, long peerClock, long sentAt) {
+  void recordClock(String peer, long peerClock, long sentAt) {
     long roundTrip = monotonic.getAsLong() - sentAt;
-    if (roundTrip >= 0 && roundTrip <= LONGEST_ROUND.toNanos()) {
+    if (roundTrip >= 0 && roundTrip <= MAX_ROUND_TRIP.toNanos()) {
       origins.put(peer, peerClock - (sentAt + roundTrip / 2));
     }
   }
@@ -77,13 +77,13 @@ public final class ClockGuard {
   boolean knowsMajority() {
     Set<String> known = new HashSet<>(origins.keySet());
     known.add(self);
-    return voters.get().majority(known);
+    return voters.get().isMajority(known);
   }
 
   /**
    * The timestamp to use in {@code term}; queries the peers before the first one of each term.
    *
-   * @param measure queries all peers, reports to {@link #heard}, and completes once enough have responded or no more will
+   * @param measure queries all peers, reports to {@link #recordClock}, and completes once enough have responded or no more will
    */
   CompletableFuture<Long> stamp(long term, Supplier<CompletableFuture<@Nullable Void>> measure) {
     if (term == measuredTerm) {

@@ -45,7 +45,7 @@ public final class ClockRounds {
   /** Decodes a member's response to a term request and records its clock. */
   public SelfReport recordResponse(String peer, byte[] content, long sentAt) {
     SelfReport report = SelfReport.decode(content);
-    clocks.heard(new PeerName(peer, report.generation()).toString(), report.clock(), sentAt);
+    clocks.recordClock(new PeerName(peer, report.generation()).toString(), report.clock(), sentAt);
     return report;
   }
 
@@ -63,7 +63,7 @@ public final class ClockRounds {
     List<CompletableFuture<?>> responses = new ArrayList<>();
     clients.forEach((peer, client) -> {
       long sentAt = System.nanoTime();
-      responses.add(client.ask(PeerRpc.Kind.TERM, new byte[0], ClockGuard.LONGEST_ROUND)
+      responses.add(client.send(PeerRpc.Kind.TERM, new byte[0], ClockGuard.MAX_ROUND_TRIP)
           .thenAccept(content -> {
             recordResponse(peer, content, sentAt);
             if (clocks.knowsMajority()) {

@@ -23,7 +23,7 @@ public final class ClockSkewTransfer {
   private static final Logger LOG = LoggerFactory.getLogger(ClockSkewTransfer.class);
 
   /** Checks, a second apart, between a failed attempt and the next: an attempt may block callers while it lasts. */
-  static final int REST = 30;
+  static final int RETRY_AFTER_CHECKS = 30;
 
   private final ClockGuard clocks;
   private final TransferCandidates candidates;
@@ -46,7 +46,7 @@ public final class ClockSkewTransfer {
    * @param collectReports queries all peers, which also refreshes their clock readings
    * @param transfer transfers leadership to a peer
    */
-  public void look(long term, Supplier<CompletableFuture<List<PeerReport>>> collectReports,
+  public void check(long term, Supplier<CompletableFuture<List<PeerReport>>> collectReports,
       Function<String, CompletableFuture<@Nullable Void>> transfer) {
     if (checksUntilRetry.get() > 0 && checksUntilRetry.decrementAndGet() == 0) {
       transferredTerm = -1;
@@ -54,7 +54,7 @@ public final class ClockSkewTransfer {
     CompletableFuture<List<PeerReport>> reports = collectReports.get();
     reports.thenAccept(peers -> {
       ClockGuard.Reading now = clocks.read();
-      if (!clocks.knowsMajority() || term == transferredTerm || !now.limited() && !now.behind()) {
+      if (!clocks.knowsMajority() || term == transferredTerm || !now.isAhead() && !now.isBehind()) {
         return;
       }
       Optional<PeerReport> candidate = candidates.best(peers.stream()
@@ -63,7 +63,7 @@ public final class ClockSkewTransfer {
       if (term != loggedTerm || candidate.isPresent()) {
         loggedTerm = term;
         LOG.warn("this leader's clock is {} {} the median of the nodes' clocks; {}",
-            Duration.ofNanos(Math.abs(now.own() - now.median())), now.limited() ? "ahead of" : "behind",
+            Duration.ofNanos(Math.abs(now.own() - now.median())), now.isAhead() ? "ahead of" : "behind",
             candidate.map(peer -> peer.id() + " will take over as leader")
                 .orElse("no other node is eligible to become leader"));
       }
@@ -72,7 +72,7 @@ public final class ClockSkewTransfer {
       }
       candidate.ifPresent(peer -> transfer.apply(peer.id()).exceptionally(error -> {
         LOG.warn("leadership transfer to {} failed: {}", peer.id(), error.getMessage());
-        checksUntilRetry.set(REST);
+        checksUntilRetry.set(RETRY_AFTER_CHECKS);
         return null;
       }));
     });

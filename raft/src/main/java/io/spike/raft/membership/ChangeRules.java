@@ -29,10 +29,10 @@ final class ChangeRules {
    * @param voters the current voters
    * @param joint whether a membership change is in progress
    * @param term the leader's term
-   * @param needed the Raft index up to which the others must hold all entries, fixed before the members were queried
+   * @param requiredIndex the Raft index up to which the others must hold all entries, fixed before the members were queried
    * @param reports the members' responses
    */
-  record View(PeerName self, Set<String> members, Set<PeerName> voters, boolean joint, long term, long needed,
+  record View(PeerName self, Set<String> members, Set<PeerName> voters, boolean joint, long term, long requiredIndex,
       List<PeerReport> reports) {
 
     View {
@@ -53,7 +53,7 @@ final class ChangeRules {
   private ChangeRules() {}
 
   /** Whether the requester may discard its data and return as a new generation. */
-  static Optional<String> mayGiveUp(PeerName requester, View view) {
+  static Optional<String> checkDiscard(PeerName requester, View view) {
     Optional<String> refusal = checkRequester(requester, view);
     if (refusal.isPresent()) {
       return refusal;
@@ -71,7 +71,7 @@ final class ChangeRules {
   }
 
   /** Whether the requester, which has no data yet, may replace its predecessor. */
-  static Optional<String> mayJoin(PeerName requester, View view) {
+  static Optional<String> checkJoin(PeerName requester, View view) {
     Optional<String> refusal = checkRequester(requester, view);
     if (refusal.isPresent()) {
       return refusal;
@@ -87,7 +87,7 @@ final class ChangeRules {
   }
 
   /** Whether a new node may become a member. */
-  static Optional<String> mayAdd(PeerName requester, View view) {
+  static Optional<String> checkAdd(PeerName requester, View view) {
     if (view.voter(requester.name()).isPresent()) {
       return Optional.of("node " + requester.name() + " is already a member");
     }
@@ -98,7 +98,7 @@ final class ChangeRules {
   }
 
   /** Whether a member may be removed, running or not. */
-  static Optional<String> mayRemove(String name, View view) {
+  static Optional<String> checkRemove(String name, View view) {
     Optional<PeerName> leaving = view.voter(name);
     if (leaving.isEmpty()) {
       return Optional.of("node '" + name + "' is not a member");
@@ -141,7 +141,7 @@ final class ChangeRules {
   }
 
   /** The generation that a requester returns as. */
-  static int next(PeerName requester, View view) {
+  static int nextGeneration(PeerName requester, View view) {
     return 1 + Math.max(requester.generation(), view.voter(requester.name()).map(PeerName::generation).orElse(0));
   }
 
@@ -168,6 +168,6 @@ final class ChangeRules {
 
   private static boolean isHealthy(PeerName voter, View view, long maxLag) {
     return voter.equals(view.self) || view.report(voter.name()).filter(report -> report.term() == view.term
-        && report.generation() == voter.generation() && report.applied() + maxLag >= view.needed).isPresent();
+        && report.generation() == voter.generation() && report.applied() + maxLag >= view.requiredIndex).isPresent();
   }
 }

@@ -117,7 +117,7 @@ public final class Changes {
     LOG.warn("{}", description);
     CompletableFuture<?> change;
     try {
-      change = group.change(leaving, joining, address);
+      change = group.changeVoters(leaving, joining, address);
     } catch (IOException | RuntimeException e) {
       change = CompletableFuture.failedFuture(e);
     }

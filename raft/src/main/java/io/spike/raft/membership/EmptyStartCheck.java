@@ -102,7 +102,7 @@ public final class EmptyStartCheck {
       return;
     }
     PeerClient client = connection.apply(new Member(announcement.node().name(), announcement.address()));
-    client.ask(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT)
+    client.send(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT)
         .thenComposeAsync(configuration -> compare(client, announcement.node(), MetaFiles.members(configuration)), executor)
         .whenCompleteAsync((_, _) -> client.close(), executor);
   }
@@ -113,7 +113,7 @@ public final class EmptyStartCheck {
     if (names.size() < 2 || !names.contains(self.name())) {
       return CompletableFuture.completedFuture(null);
     }
-    return client.ask(PeerRpc.Kind.TERM, new byte[0], TIMEOUT).thenAcceptAsync(report -> {
+    return client.send(PeerRpc.Kind.TERM, new byte[0], TIMEOUT).thenAcceptAsync(report -> {
       // It remains the leader only while a quorum follows it, and this node does not.
       if (SelfReport.decode(report).role() == Role.LEADER) {
         fenceIfAlone(caller, peerVoters, names);
@@ -132,7 +132,7 @@ public final class EmptyStartCheck {
       return;
     }
     try {
-      known.note(peerVoters);
+      known.save(peerVoters);
       fence.accept(
           "it started as a single-node cluster with an empty data directory, but was contacted by node " + caller
               + ", the leader of a cluster with voters " + names);

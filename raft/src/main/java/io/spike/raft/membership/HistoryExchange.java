@@ -71,7 +71,7 @@ public final class HistoryExchange {
   public void run() {
     byte[] own = own().encode();
     for (PeerClient client : members.clients().values()) {
-      client.ask(PeerRpc.Kind.HISTORY, own, TIMEOUT).thenAcceptAsync(this::receive, executor).exceptionally(error -> {
+      client.send(PeerRpc.Kind.HISTORY, own, TIMEOUT).thenAcceptAsync(this::receive, executor).exceptionally(error -> {
         LOG.debug("no history report from node {}: {}", client.peer(), error.getMessage());
         return null;
       });
@@ -103,7 +103,7 @@ public final class HistoryExchange {
     }
     String reason = "node " + report.node() + " holds the cluster's data, and this node has none";
     try {
-      known.note(report.members());
+      known.save(report.members());
       Marker.discard(settings).set(reason);
       gaveWay.complete(reason);
     } catch (IOException e) {

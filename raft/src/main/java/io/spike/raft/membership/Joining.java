@@ -72,14 +72,14 @@ public final class Joining {
       // Admission is valid once: a node that is removed later does not rejoin automatically.
       admission.clear();
     }
-    known.note(members.all().values());
+    known.save(members.all().values());
     if (self.generation() == 0 && !moved) {
       // It is still at the address that every node has in its settings.
       return;
     }
     byte[] announcement = new Newcomers.Announcement(self, settings.me().raftAddress(), outside && admitted).encode();
     for (PeerClient client : List.copyOf(members.clients().values())) {
-      CompletableFuture<byte[]> response = client.ask(PeerRpc.Kind.ANNOUNCE, announcement, TIMEOUT);
+      CompletableFuture<byte[]> response = client.send(PeerRpc.Kind.ANNOUNCE, announcement, TIMEOUT);
       if (outside) {
         response.thenAccept(this::adoptVoters).thenCompose(_ -> join(client)).exceptionally(error -> {
           LOG.debug("join request not accepted: {}", error.getMessage());
@@ -91,13 +91,13 @@ public final class Joining {
 
   private void adoptVoters(byte[] voters) {
     if (group.members().isEmpty()) {
-      members.configured(MetaFiles.members(voters));
+      members.onConfiguration(MetaFiles.members(voters));
     }
   }
 
   /** A node that has a predecessor in the group asks to replace it. */
   private CompletableFuture<Void> join(PeerClient client) {
-    return client.ask(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it restarted with an empty store").encode(), TIMEOUT)
+    return client.send(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it restarted with an empty store").encode(), TIMEOUT)
         .thenAccept(_ -> LOG.info("node {} is being added to the cluster by node {}", self, client.peer()));
   }
 
@@ -109,7 +109,7 @@ public final class Joining {
   /** Why this node must exit, if its peers report that it was removed; blocks for seconds. */
   public Optional<String> removalReason() {
     List<CompletableFuture<byte[]>> responses = members.clients().values().stream()
-        .map(client -> client.ask(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT).exceptionally(_ -> new byte[0])).toList();
+        .map(client -> client.send(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT).exceptionally(_ -> new byte[0])).toList();
     List<byte[]> configurations = new ArrayList<>(responses.stream().map(CompletableFuture::join).toList());
     try {
       MetaFiles.read(log).ifPresent(configurations::add);

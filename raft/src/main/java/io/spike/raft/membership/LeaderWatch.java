@@ -85,7 +85,7 @@ public final class LeaderWatch implements AutoCloseable {
 
   /** Starts watching; call once. */
   public void start() {
-    members.greet(client -> executor.execute(() -> watch(client)));
+    members.onEachPeer(client -> executor.execute(() -> watch(client)));
   }
 
   /** How often a leader was suspected to be dead. */
@@ -117,7 +117,7 @@ public final class LeaderWatch implements AutoCloseable {
   private void watch(PeerClient client) {
     while (!closed && members.client(client.peer()) == client) {
       try {
-        client.ask(PeerRpc.Kind.HOLD, new byte[0], HOLD_TIMEOUT).join();
+        client.send(PeerRpc.Kind.HOLD, new byte[0], HOLD_TIMEOUT).join();
       } catch (RuntimeException e) {
         boolean older = e.getCause() instanceof UnavailableException refusal && refusal.reason() == Reason.NOT_LEADER;
         if (!older) {
@@ -158,8 +158,8 @@ public final class LeaderWatch implements AutoCloseable {
       List<Finding> others = pollPeers(suspicion);
       List<Finding> all = new ArrayList<>(others);
       all.add(own);
-      boolean agreed = DeadLeader.agreed(group.voters(), suspicion.term(), all);
-      int before = DeadLeader.before(own, others);
+      boolean agreed = DeadLeader.isAgreed(group.voters(), suspicion.term(), all);
+      int before = DeadLeader.countAhead(own, others);
       if (agreed && turnsLeftToOthers >= before) {
         startElection(suspicion, all);
         return;
@@ -187,17 +187,17 @@ public final class LeaderWatch implements AutoCloseable {
 
   private Finding finding(Suspicion suspicion) {
     TermIndex last = group.lastEntry();
-    boolean gone = last != null && follows(suspicion) && refuses(suspicion.leader().name());
+    boolean gone = last != null && follows(suspicion) && refusesConnections(suspicion.leader().name());
     return new Finding(self, group.term(), gone, eligible.getAsBoolean(), last == null ? TermIndex.valueOf(0, 0) : last);
   }
 
-  private boolean refuses(String name) {
+  private boolean refusesConnections(String name) {
     Member member = members.all().get(name);
-    return member != null && refuses(member);
+    return member != null && refusesConnections(member);
   }
 
   /** Whether the address immediately refuses a new connection; an existing one may have closed for many reasons. */
-  static boolean refuses(Member member) {
+  static boolean refusesConnections(Member member) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(member.host(), member.port()), (int) PROBE_TIMEOUT.toMillis());
       return false;
@@ -212,7 +212,7 @@ public final class LeaderWatch implements AutoCloseable {
     byte[] request = suspicion.encode();
     List<CompletableFuture<Optional<Finding>>> responses = members.clients().values().stream()
         .filter(client -> !client.peer().equals(suspicion.leader().name()))
-        .map(client -> client.ask(PeerRpc.Kind.GONE, request, RPC_TIMEOUT).thenApply(Finding::decode)
+        .map(client -> client.send(PeerRpc.Kind.GONE, request, RPC_TIMEOUT).thenApply(Finding::decode)
             .thenApply(Optional::of).exceptionally(_ -> Optional.empty()))
         .toList();
     return responses.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();

@@ -58,13 +58,13 @@ public final class MemberReports {
   private CompletableFuture<PeerReport> collect(PeerClient client, Duration timeout) {
     String name = client.peer();
     long sentAt = System.nanoTime();
-    return client.ask(PeerRpc.Kind.TERM, new byte[0], timeout)
+    return client.send(PeerRpc.Kind.TERM, new byte[0], timeout)
         .thenApply(content -> report(name, clocks.recordResponse(name, content, sentAt), System.nanoTime() - sentAt))
-        .exceptionally(_ -> PeerReport.silent(name, waiting.apply(name).orElse("")));
+        .exceptionally(_ -> PeerReport.unreachable(name, waiting.apply(name).orElse("")));
   }
 
   static PeerReport report(String id, SelfReport selfReport, long roundTrip) {
     return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(), selfReport.applied(), selfReport.clock(),
-        roundTrip, selfReport.facts(), "");
+        roundTrip, selfReport.status(), "");
   }
 }

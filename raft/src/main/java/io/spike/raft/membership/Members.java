@@ -81,13 +81,13 @@ public final class Members implements AutoCloseable {
   }
 
   /** Calls {@code listener} for every other member, including those that join later. */
-  public void greet(Consumer<PeerClient> listener) {
+  public void onEachPeer(Consumer<PeerClient> listener) {
     listeners.add(listener);
     clients.values().forEach(listener);
   }
 
   /** Records the address that a node announced; returns whether it is a new address of a member. */
-  public synchronized boolean moved(String name, String address) {
+  public synchronized boolean updateAddress(String name, String address) {
     announced.put(name, address);
     Member before = all.get(name);
     if (before == null || before.raftAddress().equals(address)) {
@@ -99,7 +99,7 @@ public final class Members implements AutoCloseable {
   }
 
   /** Updates the members from the Raft configuration. */
-  public synchronized void configured(Collection<Member> now) {
+  public synchronized void onConfiguration(Collection<Member> now) {
     Set<String> names = now.stream().map(Member::id).collect(Collectors.toCollection(HashSet::new));
     if (!names.contains(self)) {
       // Keep the nodes that can admit this one, or know which node can.

@@ -74,13 +74,13 @@ public final class MembershipRequests {
     long sentAt = System.nanoTime();
     return send(member, PeerRpc.Kind.TERM, timeout)
         .thenApply(content -> MemberReports.report(member.id(), SelfReport.decode(content), System.nanoTime() - sentAt))
-        .exceptionally(_ -> PeerReport.silent(member.id(), ""))
+        .exceptionally(_ -> PeerReport.unreachable(member.id(), ""))
         .thenApply(report -> new Newcomer(member, announcement.admitted(), report));
   }
 
   private CompletableFuture<byte[]> send(Member member, PeerRpc.Kind kind, Duration timeout) {
     PeerClient client = connection.apply(member);
-    return client.ask(kind, new byte[0], timeout).whenCompleteAsync((_, _) -> client.close(), executor);
+    return client.send(kind, new byte[0], timeout).whenCompleteAsync((_, _) -> client.close(), executor);
   }
 
   /** Adds a node that an operator has admitted; does nothing if this node is not responsible or it is too early. */
@@ -90,7 +90,7 @@ public final class MembershipRequests {
       return;
     }
     changes.collectView(changes.group().committed()).thenCompose(view -> {
-      Optional<String> refusal = ChangeRules.mayAdd(announcement.node(), view);
+      Optional<String> refusal = ChangeRules.checkAdd(announcement.node(), view);
       return refusal.isPresent()
           ? Changes.refused(refusal.get())
           : changes.begin("adding node " + announcement.node() + " at " + announcement.address(), null, announcement.node(), announcement.address());
@@ -140,7 +140,7 @@ public final class MembershipRequests {
 
   private CompletableFuture<byte[]> add(MembershipRequest request, ChangeRules.View view) {
     String name = request.node();
-    Optional<String> refusal = ChangeRules.mayAdd(new PeerName(name, 0), view);
+    Optional<String> refusal = ChangeRules.checkAdd(new PeerName(name, 0), view);
     Optional<Newcomers.Announcement> announcement = newcomers.find(name);
     if (refusal.isPresent()) {
       return respond(refusal.get());
@@ -155,7 +155,7 @@ public final class MembershipRequests {
   }
 
   private CompletableFuture<byte[]> remove(MembershipRequest request, ChangeRules.View view) {
-    Optional<String> refusal = ChangeRules.mayRemove(request.node(), view).or(changes::inProgress);
+    Optional<String> refusal = ChangeRules.checkRemove(request.node(), view).or(changes::inProgress);
     if (refusal.isPresent() || request.dryRun()) {
       return respond(refusal.orElse(""));
     }

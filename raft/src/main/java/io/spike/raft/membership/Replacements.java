@@ -85,7 +85,7 @@ public final class Replacements {
     }
     return blank.getAsBoolean()
         ? generation(known.get().generation())
-        : giveUp(new AdmissionRequest(known.get(), request.reason()).encode());
+        : approveDiscard(new AdmissionRequest(known.get(), request.reason()).encode());
   }
 
   private static CompletableFuture<byte[]> generation(int number) {
@@ -96,9 +96,9 @@ public final class Replacements {
    * Consents to a node discarding its data, and returns its new generation (i32); fails with {@link
    * UnavailableException}.
    */
-  public CompletableFuture<byte[]> giveUp(byte[] content) {
-    return decide(content, this::lastIndexHeldBy, ChangeRules::mayGiveUp, (request, view) -> {
-      int next = ChangeRules.next(request.node(), view);
+  public CompletableFuture<byte[]> approveDiscard(byte[] content) {
+    return decide(content, this::lastIndexHeldBy, ChangeRules::checkDiscard, (request, view) -> {
+      int next = ChangeRules.nextGeneration(request.node(), view);
       LOG.warn("approved replacing node {} with generation {}: {}", request.node(), next, request.reason());
       return generation(next);
     });
@@ -115,7 +115,7 @@ public final class Replacements {
     } catch (UnavailableException e) {
       return CompletableFuture.failedFuture(e);
     }
-    return decide(content, _ -> group.committed(), ChangeRules::mayJoin, (request, view) -> {
+    return decide(content, _ -> group.committed(), ChangeRules::checkJoin, (request, view) -> {
       PeerName old = voter(group.voters().current(), request.node().name()).orElseThrow();
       CompletableFuture<byte[]> change = changes.begin("node " + request.node() + " is replacing " + old, old,
           request.node(), changes.address(request.node().name()).orElseThrow());
@@ -133,7 +133,7 @@ public final class Replacements {
     long term = group.term();
     // Order matters: later responses are detected, and earlier ones are covered by the log's end.
     long now = System.nanoTime();
-    Requester fresh = new Requester(node, term, now, group.end());
+    Requester fresh = new Requester(node, term, now, group.lastIndex());
     if (changes.address(node.name()).isEmpty()) {
       return fresh.end;
     }

@@ -21,7 +21,7 @@ public record MembershipRequest(Kind kind, String node, boolean dryRun) {
     LEAD
   }
 
-  public MembershipRequest asTrial(boolean value) {
+  public MembershipRequest withDryRun(boolean value) {
     return new MembershipRequest(kind, node, value);
   }
 

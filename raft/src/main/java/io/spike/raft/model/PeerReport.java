@@ -10,14 +10,14 @@ package io.spike.raft.model;
  * @param applied the Raft index that its replica has applied
  * @param clock its clock when it responded, nanoseconds since 1970-01-01T00:00:00Z
  * @param roundTrip round-trip time in nanoseconds, 0 for this node
- * @param facts the application layer's node status, opaque here; do not modify
+ * @param status the application layer's node status, opaque here; do not modify
  * @param waiting one sentence on why an unresponsive member is waiting to be replaced; otherwise empty
  */
 public record PeerReport(String id, boolean reachable, int generation, Role role, long term, long applied, long clock,
     long roundTrip,
-    byte[] facts, String waiting) {
+    byte[] status, String waiting) {
 
-  public static PeerReport silent(String id, String waiting) {
+  public static PeerReport unreachable(String id, String waiting) {
     return new PeerReport(id, false, -1, Role.CLOSED, -1, -1, 0, 0, new byte[0], waiting);
   }
 

@@ -6,11 +6,11 @@ import java.util.Set;
 public record Voters(Set<String> current, Set<String> previous) {
 
   /** Whether {@code nodes} are a majority of each set. */
-  public boolean majority(Set<String> nodes) {
-    return majority(current, nodes) && (previous.isEmpty() || majority(previous, nodes));
+  public boolean isMajority(Set<String> nodes) {
+    return isMajority(current, nodes) && (previous.isEmpty() || isMajority(previous, nodes));
   }
 
-  private static boolean majority(Set<String> all, Set<String> nodes) {
+  private static boolean isMajority(Set<String> all, Set<String> nodes) {
     return 2 * all.stream().filter(nodes::contains).count() > all.size();
   }
 }

@@ -97,7 +97,7 @@ public final class GroupParticipation implements Reads.Node, SnapshotTaker.Group
       return noLeader("node " + peer + " has no known address");
     }
     long sentAt = System.nanoTime();
-    return client.ask(PeerRpc.Kind.TERM, new byte[0], timeout).thenCompose(content -> {
+    return client.send(PeerRpc.Kind.TERM, new byte[0], timeout).thenCompose(content -> {
       SelfReport report = clockRounds.recordResponse(voter.name(), content, sentAt);
       return report.generation() == voter.generation()
           ? CompletableFuture.completedFuture(report.term())

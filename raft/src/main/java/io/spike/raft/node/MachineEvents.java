@@ -77,7 +77,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
     // Otherwise proposals would keep waiting for an unresponsive old leader long after its successor is known.
     members.clients().forEach((peer, client) -> {
       if (!peer.equals(leader.name())) {
-        client.giveUpProposals();
+        client.abandonProposals();
       }
     });
   }
@@ -93,7 +93,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
   @Override
   public void configured(Collection<Member> now) {
     emptyStart.onConfiguration(now);
-    members.configured(now);
+    members.onConfiguration(now);
   }
 
   @Override

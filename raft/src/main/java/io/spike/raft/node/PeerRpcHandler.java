@@ -56,7 +56,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
         batcher.nudge();
         yield CompletableFuture.completedFuture(new byte[0]);
       }
-      case GIVE_UP -> replacements.giveUp(content);
+      case GIVE_UP -> replacements.approveDiscard(content);
       case JOIN -> replacements.join(content);
       case BEGIN -> replacements.begin(content);
       case ANNOUNCE -> CompletableFuture.supplyAsync(() -> onAnnouncement(content), executor);
@@ -79,7 +79,7 @@ public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, P
       }
       emptyStart.onAnnouncement(announcement);
       newcomers.record(announcement);
-      if (members.moved(announcement.node().name(), announcement.address())) {
+      if (members.updateAddress(announcement.node().name(), announcement.address())) {
         group.reconnect(announcement.node());
       }
       membershipRequests.onAnnouncement(announcement);

@@ -79,17 +79,17 @@ public final class SelfCheck {
       halt("Ratis has shut down in " + settings.directory(), "the Raft server is not running");
       return;
     }
-    if (stuckFollower.look(group.roleInfo())) {
+    if (stuckFollower.check(group.roleInfo())) {
       settings.halt().end(
           "Ratis in " + settings.directory() + " is stuck in a log append and cannot start an election",
-          new IllegalStateException("no contact with a leader and no election for " + StuckFollower.LOOKS + " s"));
+          new IllegalStateException("no contact with a leader and no election for " + StuckFollower.CHECKS + " s"));
       return;
     }
     announceAddress();
     if (group.leads()) {
-      clockSkewTransfer.look(group.term(), peers, transfer);
+      clockSkewTransfer.check(group.term(), peers, transfer);
     }
-    snapshots.watch();
+    snapshots.takeIfDue();
     installFetchedSnapshot();
     copyMetaFiles();
     // Last, because closing a dead connection blocks for seconds.

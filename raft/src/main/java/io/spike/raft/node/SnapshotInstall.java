@@ -89,7 +89,7 @@ public final class SnapshotInstall {
       return false;
     }
     try {
-      fetcher.dropRemains();
+      fetcher.deleteLeftovers();
       return true;
     } finally {
       files.unlock();

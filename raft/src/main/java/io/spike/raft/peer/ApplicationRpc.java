@@ -45,7 +45,7 @@ public final class ApplicationRpc {
 
   public CompletableFuture<List<byte[]>> broadcast(byte[] request, Duration timeout) {
     List<CompletableFuture<Optional<byte[]>>> responses = clients.values().stream()
-        .map(client -> client.ask(PeerRpc.Kind.APPLICATION, request, timeout).handle((response, error) -> {
+        .map(client -> client.send(PeerRpc.Kind.APPLICATION, request, timeout).handle((response, error) -> {
           if (error != null) {
             LOG.debug("RPC to node {} failed: {}", client.peer(), error.getMessage());
           }
@@ -60,7 +60,7 @@ public final class ApplicationRpc {
     if (client == null) {
       throw new IllegalArgumentException("node '" + peer + "' is not one of the other members");
     }
-    return client.ask(PeerRpc.Kind.TASK, task, timeout).thenApplyAsync(result -> result, executor);
+    return client.send(PeerRpc.Kind.TASK, task, timeout).thenApplyAsync(result -> result, executor);
   }
 
   /** Handles {@link PeerRpc.Kind#APPLICATION}. */

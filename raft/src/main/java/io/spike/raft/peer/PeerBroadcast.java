@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerBroadcast implements AutoCloseable {
 
   /** A peer's response. If it was not granted, {@code content} is empty and {@code refusal} holds the message. */
-  public record Answer(String peer, boolean granted, byte[] content, String refusal) {}
+  public record Response(String peer, boolean granted, byte[] content, String refusal) {}
 
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
@@ -76,21 +76,21 @@ public final class PeerBroadcast implements AutoCloseable {
   }
 
   /** Sends the request to every peer; blocks for a few seconds at most. */
-  public List<Answer> ask(PeerRpc.Kind kind, byte[] content) {
+  public List<Response> request(PeerRpc.Kind kind, byte[] content) {
     return clients.stream().map(client -> send(client, kind, content)).toList().stream().map(CompletableFuture::join)
         .toList();
   }
 
   /** Sends the request to the named peer only. */
-  public Answer ask(String peer, PeerRpc.Kind kind, byte[] content) {
+  public Response request(String peer, PeerRpc.Kind kind, byte[] content) {
     return send(clients.stream().filter(client -> client.peer().equals(peer)).findFirst().orElseThrow(), kind, content)
         .join();
   }
 
-  private static CompletableFuture<Answer> send(PeerClient client, PeerRpc.Kind kind, byte[] content) {
-    return client.ask(kind, content, TIMEOUT).handle((response, error) -> error == null
-        ? new Answer(client.peer(), true, response, "")
-        : new Answer(client.peer(), false, new byte[0], message(error)));
+  private static CompletableFuture<Response> send(PeerClient client, PeerRpc.Kind kind, byte[] content) {
+    return client.send(kind, content, TIMEOUT).handle((response, error) -> error == null
+        ? new Response(client.peer(), true, response, "")
+        : new Response(client.peer(), false, new byte[0], message(error)));
   }
 
   private static String message(Throwable error) {

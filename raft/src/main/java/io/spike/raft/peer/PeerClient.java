@@ -48,7 +48,7 @@ public final class PeerClient implements AutoCloseable {
   private final AtomicLong ids = new AtomicLong();
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
   private final AtomicInteger termRequests = new AtomicInteger();
-  private final AtomicInteger givenUp = new AtomicInteger();
+  private final AtomicInteger abandonedProposals = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   /** Guarded by lock, as is every send. */
   private @Nullable Stream current;
@@ -71,7 +71,7 @@ public final class PeerClient implements AutoCloseable {
    * Sends a request and returns the response content. Fails with {@link UnavailableException}, with an unknown outcome
    * if the request may have arrived.
    */
-  public CompletableFuture<byte[]> ask(PeerRpc.Kind kind, byte[] content, Duration timeout) {
+  public CompletableFuture<byte[]> send(PeerRpc.Kind kind, byte[] content, Duration timeout) {
     boolean counted = kind == PeerRpc.Kind.TERM;
     if (counted && termRequests.incrementAndGet() > MAX_TERM_REQUESTS) {
       termRequests.decrementAndGet();
@@ -162,7 +162,7 @@ public final class PeerClient implements AutoCloseable {
   }
 
   /** Fails pending proposals with an unknown outcome, because the peer is no longer the leader. Does not block. */
-  public void giveUpProposals() {
+  public void abandonProposals() {
     List<Pending> abandoned = new ArrayList<>();
     lock.lock();
     try {
@@ -170,7 +170,7 @@ public final class PeerClient implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    givenUp.addAndGet(abandoned.size());
+    abandonedProposals.addAndGet(abandoned.size());
     for (Pending request : abandoned) {
       if (request.timeout != null) {
         request.timeout.cancel(false);
@@ -181,8 +181,8 @@ public final class PeerClient implements AutoCloseable {
   }
 
   /** For tests: how many proposals were abandoned. */
-  public int givenUp() {
-    return givenUp.get();
+  public int abandonedProposals() {
+    return abandonedProposals.get();
   }
 
   private UnavailableException notExecuted(Reason reason, String problem) {

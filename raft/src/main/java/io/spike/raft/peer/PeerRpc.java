@@ -116,14 +116,14 @@ public final class PeerRpc {
     return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) kind.wire).put(content).array();
   }
 
-  public static byte[] answer(long id, Status status, byte[] content) {
+  public static byte[] response(long id, Status status, byte[] content) {
     return ByteBuffer.allocate(HEADER + content.length).putLong(id).put((byte) status.wire).put(content).array();
   }
 
   public static byte[] refusal(long id, UnavailableException failure) {
     byte[] message = String.valueOf(failure.getMessage()).getBytes(StandardCharsets.UTF_8);
     byte[] content = ByteBuffer.allocate(1 + message.length).put((byte) failure.reason().ordinal()).put(message).array();
-    return answer(id, failure.outcomeUnknown() ? Status.UNKNOWN : Status.REFUSED, content);
+    return response(id, failure.outcomeUnknown() ? Status.UNKNOWN : Status.REFUSED, content);
   }
 
   /** Whether the frame is long enough to be one of ours. */

@@ -59,11 +59,11 @@ public final class PeerService {
       long id = PeerRpc.id(request);
       PeerRpc.Kind kind = PeerRpc.kind(request);
       if (kind == null) {
-        reply(PeerRpc.answer(id, PeerRpc.Status.UNSUPPORTED, new byte[0]));
+        reply(PeerRpc.response(id, PeerRpc.Status.UNSUPPORTED, new byte[0]));
         return;
       }
       handle(kind, request).whenComplete((content, error) -> reply(error == null
-          ? PeerRpc.answer(id, PeerRpc.Status.OK, content)
+          ? PeerRpc.response(id, PeerRpc.Status.OK, content)
           : PeerRpc.refusal(id, refusal(error))));
     }
 

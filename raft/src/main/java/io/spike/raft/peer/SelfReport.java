@@ -12,16 +12,16 @@ import java.nio.ByteBuffer;
  * @param term its Raft term when it responded
  * @param applied the Raft index that its replica has applied
  * @param clock its clock, nanoseconds since 1970-01-01T00:00:00Z
- * @param facts the application layer's node status, opaque here
+ * @param status the application layer's node status, opaque here
  */
-public record SelfReport(int generation, long term, Role role, long applied, long clock, byte[] facts) {
+public record SelfReport(int generation, long term, Role role, long applied, long clock, byte[] status) {
 
   private static final int FIXED = Integer.BYTES + 3 * Long.BYTES + 1;
 
   public byte[] encode() {
-    return ByteBuffer.allocate(FIXED + facts.length).putInt(generation).putLong(term).put((byte) role.ordinal())
+    return ByteBuffer.allocate(FIXED + status.length).putInt(generation).putLong(term).put((byte) role.ordinal())
         .putLong(applied)
-        .putLong(clock).put(facts).array();
+        .putLong(clock).put(status).array();
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for anything else. */
@@ -39,8 +39,8 @@ public record SelfReport(int generation, long term, Role role, long applied, lon
     }
     long applied = in.getLong();
     long clock = in.getLong();
-    byte[] facts = new byte[in.remaining()];
-    in.get(facts);
-    return new SelfReport(generation, term, roles[role], applied, clock, facts);
+    byte[] status = new byte[in.remaining()];
+    in.get(status);
+    return new SelfReport(generation, term, roles[role], applied, clock, status);
   }
 }

@@ -17,12 +17,12 @@ public interface LeaderView {
   long committed();
 
   /** The index of the last entry in this node's log, committed or not. */
-  long end();
+  long lastIndex();
 
   /** Nanoseconds since the peer last responded to this leader; empty if unknown. */
   OptionalLong silence(PeerName peer);
 
   Voters voters();
 
-  CompletableFuture<?> change(@Nullable PeerName leaving, @Nullable PeerName joining, String address) throws IOException;
+  CompletableFuture<?> changeVoters(@Nullable PeerName leaving, @Nullable PeerName joining, String address) throws IOException;
 }

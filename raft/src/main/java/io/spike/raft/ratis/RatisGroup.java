@@ -153,7 +153,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
   }
 
   @Override
-  public long end() {
+  public long lastIndex() {
     TermIndex last = lastEntry();
     return last == null ? -1 : last.getIndex();
   }
@@ -260,7 +260,7 @@ public final class RatisGroup implements LeaderView, FollowerView {
    * exception, nothing changed.
    */
   @Override
-  public CompletableFuture<RaftClientReply> change(@Nullable PeerName leaving, @Nullable PeerName joining, String address)
+  public CompletableFuture<RaftClientReply> changeVoters(@Nullable PeerName leaving, @Nullable PeerName joining, String address)
       throws IOException {
     List<RaftPeer> now = List.copyOf(division.getRaftConf().getCurrentPeers());
     List<RaftPeer> then = new ArrayList<>(now);

@@ -12,18 +12,18 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 public final class StuckFollower {
 
   /** Checks, a second apart, that must agree: a process that was paused and resumed checks only once. */
-  public static final int LOOKS = 30;
+  public static final int CHECKS = 30;
   /** Longer than any election timeout. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
   private int stuckChecks;
 
   /** Performs one check; true if this follower hears from no leader and is waiting for an append that never ends. */
-  public boolean look(RoleInfoProto role) {
+  public boolean check(RoleInfoProto role) {
     FollowerInfoProto follower = role.getFollowerInfo();
     boolean waits = role.hasFollowerInfo() && follower.getOutstandingOp() > 0
         && follower.getLeaderInfo().getLastRpcElapsedTimeMs() > SILENCE.toMillis();
     stuckChecks = waits ? stuckChecks + 1 : 0;
-    return stuckChecks >= LOOKS;
+    return stuckChecks >= CHECKS;
   }
 }

@@ -128,7 +128,7 @@ final class ConfirmedReads {
   CompletableFuture<Long> confirm(String voter, long voterTerm) {
     long term = group.term();
     boolean sufficient = voterTerm == term && !voter.equals(self) && group.leads()
-        && group.voters().majority(Set.of(self, voter));
+        && group.voters().isMajority(Set.of(self, voter));
     long readIndex = committed.getAsLong();
     return sufficient && group.term() == term ? CompletableFuture.completedFuture(readIndex) : confirm();
   }
@@ -169,7 +169,7 @@ final class ConfirmedReads {
       others.addAll(voters.previous());
       others.remove(self);
       String preferred = quickest;
-      if (!others.contains(preferred) || !voters.majority(Set.of(self, preferred))) {
+      if (!others.contains(preferred) || !voters.isMajority(Set.of(self, preferred))) {
         others.forEach(peer -> requestTerm(peer, readIndex));
         return;
       }
@@ -222,7 +222,7 @@ final class ConfirmedReads {
     private boolean recordConfirmation(String peer, long readIndex) {
       synchronized (this) {
         confirmed.add(peer);
-        if (!voters.majority(confirmed)) {
+        if (!voters.isMajority(confirmed)) {
           return false;
         }
         if (!ended && !peer.equals(self)) {

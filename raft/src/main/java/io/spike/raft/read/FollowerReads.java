@@ -39,20 +39,20 @@ final class FollowerReads {
   }
 
   /** The read index, from a request sent after this call. Callbacks must not block. */
-  CompletableFuture<Long> readable() {
-    CompletableFuture<Long> readable = new CompletableFuture<>();
+  CompletableFuture<Long> readIndex() {
+    CompletableFuture<Long> readIndex = new CompletableFuture<>();
     lock.lock();
     try {
-      waiting.add(readable);
+      waiting.add(readIndex);
       if (running) {
-        return readable;
+        return readIndex;
       }
       running = true;
     } finally {
       lock.unlock();
     }
     next();
-    return readable;
+    return readIndex;
   }
 
   private void next() {

@@ -96,7 +96,7 @@ public final class Reads {
     if (self.equals(node.leader())) {
       return leaderReads.confirm().thenCompose(index -> waiters.await(index, until));
     }
-    return followerReads.readable().thenCompose(index -> awaitNudging(index, until));
+    return followerReads.readIndex().thenCompose(index -> awaitNudging(index, until));
   }
 
   private boolean isRetryable(UnavailableException failure) {
@@ -122,7 +122,7 @@ public final class Reads {
     }
     // Send our term, read after all waiting reads arrived: it counts as our response in the leader's round.
     byte[] content = ByteBuffer.allocate(Long.BYTES + voter.length).putLong(node.term()).put(voter).array();
-    return client.ask(PeerRpc.Kind.READ_INDEX, content, limit).thenApply(index -> ByteBuffer.wrap(index).getLong());
+    return client.send(PeerRpc.Kind.READ_INDEX, content, limit).thenApply(index -> ByteBuffer.wrap(index).getLong());
   }
 
   /** Handles a follower's read index request; the response is a u64. */
@@ -168,7 +168,7 @@ public final class Reads {
     String leader = node.leader();
     PeerClient client = leader == null ? null : clients.get(leader);
     if (client != null) {
-      client.ask(PeerRpc.Kind.NUDGE, new byte[0], Duration.ofSeconds(1)).exceptionally(error -> {
+      client.send(PeerRpc.Kind.NUDGE, new byte[0], Duration.ofSeconds(1)).exceptionally(error -> {
         LOG.debug("cannot request a heartbeat from the leader: {}", error.getMessage());
         return new byte[0];
       });

@@ -4,7 +4,7 @@ import io.spike.raft.history.History;
 import io.spike.raft.peer.AdmissionRequest;
 import io.spike.raft.peer.HistoryReport;
 import io.spike.raft.peer.PeerBroadcast;
-import io.spike.raft.peer.PeerBroadcast.Answer;
+import io.spike.raft.peer.PeerBroadcast.Response;
 import io.spike.raft.peer.PeerRpc;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +48,7 @@ public final class Admission {
       return Optional.empty();
     }
     // An older cluster does not support the request, and identifies a node only by its settings.
-    if (peers.ask(PeerRpc.Kind.BEGIN, new byte[0]).stream().allMatch(Admission::isUnsupported)) {
+    if (peers.request(PeerRpc.Kind.BEGIN, new byte[0]).stream().allMatch(Admission::isUnsupported)) {
       return Optional.empty();
     }
     while (true) {
@@ -74,12 +74,12 @@ public final class Admission {
   /** Waits for every listening peer, since a busy machine may respond slowly. */
   private boolean groupExists() throws IOException {
     for (int attempt = 1;; attempt++) {
-      List<Answer> responses = peers.ask(PeerRpc.Kind.VOTERS, new byte[0]);
-      peersWithGroup = responses.stream().filter(Admission::knowsGroup).map(Answer::peer).toList();
+      List<Response> responses = peers.request(PeerRpc.Kind.VOTERS, new byte[0]);
+      peersWithGroup = responses.stream().filter(Admission::knowsGroup).map(Response::peer).toList();
       if (!peersWithGroup.isEmpty()) {
         return true;
       }
-      List<String> silent = responses.stream().filter(response -> !response.granted()).map(Answer::peer)
+      List<String> silent = responses.stream().filter(response -> !response.granted()).map(Response::peer)
           .filter(peers::isListening).toList();
       if (silent.isEmpty() || attempt == ATTEMPTS) {
         return false;
@@ -92,22 +92,22 @@ public final class Admission {
 
   /** Whether the peers that had a group are back without one, as when an operator has emptied them in order to restore a backup. */
   private boolean groupWasErased() {
-    List<Answer> responses = peers.ask(PeerRpc.Kind.VOTERS, new byte[0]);
+    List<Response> responses = peers.request(PeerRpc.Kind.VOTERS, new byte[0]);
     return responses.stream().noneMatch(Admission::knowsGroup) && responses.stream()
-        .filter(response -> peersWithGroup.contains(response.peer())).allMatch(Answer::granted);
+        .filter(response -> peersWithGroup.contains(response.peer())).allMatch(Response::granted);
   }
 
-  private static boolean knowsGroup(Answer voters) {
+  private static boolean knowsGroup(Response voters) {
     return voters.granted() && voters.content().length > 0;
   }
 
-  private static boolean isUnsupported(Answer response) {
+  private static boolean isUnsupported(Response response) {
     return response.refusal().equals(PeerRpc.UNKNOWN_KIND);
   }
 
   private Optional<Approval> attempt(PeerRpc.Kind kind) {
     List<String> refusals = new ArrayList<>();
-    for (Answer response : peers.ask(kind, request.encode())) {
+    for (Response response : peers.request(kind, request.encode())) {
       if (response.granted() && response.content().length == Integer.BYTES) {
         int generation = ByteBuffer.wrap(response.content()).getInt();
         return historyOf(response.peer(), generation).map(history -> new Approval(generation, history));
@@ -124,7 +124,7 @@ public final class Admission {
 
   /** Empty if the leader has stopped responding. */
   private Optional<History> historyOf(String leader, int generation) {
-    Answer response = peers.ask(leader, PeerRpc.Kind.HISTORY, new byte[0]);
+    Response response = peers.request(leader, PeerRpc.Kind.HISTORY, new byte[0]);
     if (isUnsupported(response)) {
       return Optional.of(generation > 0 ? History.UNIDENTIFIED : History.empty());
     }

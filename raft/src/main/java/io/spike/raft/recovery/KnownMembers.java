@@ -56,7 +56,7 @@ public final class KnownMembers {
   }
 
   /** Durably replaces the stored members; does nothing if this node is the only one. */
-  public synchronized void note(Collection<Member> members) throws IOException {
+  public synchronized void save(Collection<Member> members) throws IOException {
     String lines = members.stream().map(member -> member.id() + " " + member.raftAddress() + "\n")
         .collect(Collectors.joining());
     if (lines.equals(saved) || members.stream().allMatch(member -> member.id().equals(settings.self()))) {

@@ -149,7 +149,7 @@ public final class LogCheck {
             .of("Raft log file " + file + " does not continue from entry " + (next - 1) + ": files are missing");
       }
       Scan scan = scan(Files.readAllBytes(file));
-      if (scan.fault() != null && !scan.torn()) {
+      if (scan.fault() != null && !scan.isTorn()) {
         return Optional.of("Raft log file " + file + " is damaged at offset " + scan.end() + " (entry "
             + (first + scan.records()) + "): " + scan.fault());
       }
@@ -210,7 +210,7 @@ public final class LogCheck {
     for (Path segment : inOrder) {
       byte[] file = Files.readAllBytes(segment);
       Scan scan = scan(file);
-      if (scan.fault() != null && !scan.torn()) {
+      if (scan.fault() != null && !scan.isTorn()) {
         throw new DamagedException("Raft log file " + segment + " is damaged at offset " + scan.end(), null);
       }
       int at = MAGIC.length;
@@ -250,7 +250,7 @@ public final class LogCheck {
     if (scan.fault() == null) {
       return next - 1;
     }
-    if (!scan.torn() || next <= applied) {
+    if (!scan.isTorn() || next <= applied) {
       throw new DamagedException("Raft log file " + file + " is damaged at offset " + scan.end() + " (entry " + next
           + "): " + scan.fault(), null);
     }
@@ -269,9 +269,9 @@ public final class LogCheck {
    * @param records number of intact records from the start
    * @param end the offset after them
    * @param fault what is wrong at that offset; null if only zeros follow
-   * @param torn whether the fault is a record of which whole sectors were never written
+   * @param isTorn whether the fault is a record of which whole sectors were never written
    */
-  public record Scan(long records, int end, @Nullable String fault, boolean torn) {}
+  public record Scan(long records, int end, @Nullable String fault, boolean isTorn) {}
 
   /** Scans the entries of one Raft log file. */
   public static Scan scan(byte[] file) {
@@ -294,7 +294,7 @@ public final class LogCheck {
       }
       int end = length.end() + Integer.BYTES;
       if (!hasValidChecksum(file, at, length.end())) {
-        return new Scan(records, at, "checksum does not match", torn(file, at, end) && !lengthFlipped(file, at));
+        return new Scan(records, at, "checksum does not match", isTorn(file, at, end) && !lengthFlipped(file, at));
       }
       at = end;
       records++;
@@ -308,7 +308,7 @@ public final class LogCheck {
    * Whether [from, to) looks like a write that lost whole sectors: only zeros follow it, and the zeros inside it begin
    * and end at sector boundaries. Bit rot in the last record, including its length, does not look like this.
    */
-  private static boolean torn(byte[] file, int from, int to) {
+  private static boolean isTorn(byte[] file, int from, int to) {
     if (!isAllZeros(file, to, file.length)) {
       return false;
     }

@@ -93,8 +93,8 @@ public final class StoreRebuild {
       }
     }
     // The snapshot may extend beyond the local log, and so hide a membership change that this node would never see.
-    List<PeerBroadcast.Answer> responses = broadcast.ask(PeerRpc.Kind.VOTERS, new byte[0]);
-    for (PeerBroadcast.Answer response : responses) {
+    List<PeerBroadcast.Response> responses = broadcast.request(PeerRpc.Kind.VOTERS, new byte[0]);
+    for (PeerBroadcast.Response response : responses) {
       if (response.granted()) {
         MetaFiles.adopt(directory.log(), response.content());
       }

@@ -104,7 +104,7 @@ public final class SnapshotFetcher {
 
   private RaftPosition fetchFrom(PeerChannel channel, long moreThan) throws IOException {
     Manifest manifest = Manifest.decode(ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.NEWEST,
-        CallOptions.DEFAULT.withDeadlineAfter(MANIFEST_TIMEOUT), SnapshotService.askNewest(moreThan)));
+        CallOptions.DEFAULT.withDeadlineAfter(MANIFEST_TIMEOUT), SnapshotService.newestRequest(moreThan)));
     RaftPosition at = manifest.at();
     if (at.index() <= moreThan) {
       throw new IOException("the peer's snapshot at index " + at.index() + " is not newer than index " + moreThan);
@@ -128,7 +128,7 @@ public final class SnapshotFetcher {
   }
 
   /** Deletes the leftovers of failed attempts. Do not call during a fetch. */
-  public void dropRemains() throws IOException {
+  public void deleteLeftovers() throws IOException {
     deleteAllExcept(Set.of());
   }
 

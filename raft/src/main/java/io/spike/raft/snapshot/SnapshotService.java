@@ -56,7 +56,7 @@ public final class SnapshotService {
   }
 
   /** Encodes a request for the newest snapshot that covers more than {@code index}. */
-  public static byte[] askNewest(long index) {
+  public static byte[] newestRequest(long index) {
     return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
   }
 

@@ -98,7 +98,7 @@ public final class SnapshotTaker implements AutoCloseable {
   }
 
   /** Takes a snapshot if enough was written since the last one, and deletes old ones. Called periodically. */
-  public void watch() {
+  public void takeIfDue() {
     if (isDue() && !group.installing() && scheduledInProgress.compareAndSet(false, true)) {
       take().whenComplete((_, error) -> {
         scheduledInProgress.set(false);

@@ -58,11 +58,11 @@ public final class Proposals {
     if (proposal.length > Batcher.MAX_PROPOSAL_BYTES) {
       return batcher.submit(proposal);
     }
-    CompletableFuture<byte[]> response = client.ask(PeerRpc.Kind.PROPOSE, proposal, limit);
+    CompletableFuture<byte[]> response = client.send(PeerRpc.Kind.PROPOSE, proposal, limit);
     String now = leader.get();
     if (now != null && !now.equals(leaderName)) {
       // The leader change was signalled before this request was registered, so abandon it now.
-      client.giveUpProposals();
+      client.abandonProposals();
     }
     return response;
   }

@@ -26,7 +26,7 @@ class ClockGuardTest {
       () -> new Voters(Set.of("a", "b", "c"), Set.of()));
 
   private void observe(String peer, long clock) {
-    guard.heard(peer, clock, monotonic);
+    guard.recordClock(peer, clock, monotonic);
   }
 
   private long stamp() {
@@ -44,7 +44,7 @@ class ClockGuardTest {
     observe("b", NOW + TOLERANCE / 2);
     observe("c", NOW - TOLERANCE / 2);
     assertThat(stamp()).isEqualTo(NOW);
-    assertThat(guard.read().limited() || guard.read().behind()).isFalse();
+    assertThat(guard.read().isAhead() || guard.read().isBehind()).isFalse();
   }
 
   @Test
@@ -66,7 +66,7 @@ class ClockGuardTest {
     assertThat(stamp()).as("with one peer known").isEqualTo(NOW + TOLERANCE);
     observe("c", NOW + 1);
     assertThat(stamp()).as("with both").isEqualTo(NOW + 1 + TOLERANCE);
-    assertThat(guard.read().limited()).isTrue();
+    assertThat(guard.read().isAhead()).isTrue();
   }
 
   @Test
@@ -88,7 +88,7 @@ class ClockGuardTest {
     observe("b", NOW);
     observe("c", NOW);
     assertThat(stamp()).isEqualTo(NOW - DAY);
-    assertThat(guard.read().behind()).isTrue();
+    assertThat(guard.read().isBehind()).isTrue();
   }
 
   @Test
@@ -105,9 +105,9 @@ class ClockGuardTest {
   void sampleUsesRoundTripMidpointUnlessTooSlow() {
     own = NOW + DAY;
     beginTerm();
-    guard.heard("b", NOW, monotonic - ClockGuard.LONGEST_ROUND.toNanos() - 1);
+    guard.recordClock("b", NOW, monotonic - ClockGuard.MAX_ROUND_TRIP.toNanos() - 1);
     assertThat(stamp()).as("no usable sample").isEqualTo(NOW + DAY);
-    guard.heard("b", NOW, monotonic - SECOND / 10);
+    guard.recordClock("b", NOW, monotonic - SECOND / 10);
     assertThat(stamp()).isEqualTo(NOW + SECOND / 20 + TOLERANCE);
   }
 

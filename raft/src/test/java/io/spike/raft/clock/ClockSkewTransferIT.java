@@ -44,8 +44,8 @@ class ClockSkewTransferIT {
   private static ClockGuard dayAhead() {
     ClockGuard clocks = new ClockGuard("a", () -> Instant.ofEpochSecond(0, OWN), () -> 0,
         () -> new Voters(Set.of("a", "b", "c"), Set.of()));
-    clocks.heard("b", OTHERS, 0);
-    clocks.heard("c", OTHERS, 0);
+    clocks.recordClock("b", OTHERS, 0);
+    clocks.recordClock("c", OTHERS, 0);
     return clocks;
   }
 
@@ -96,7 +96,7 @@ class ClockSkewTransferIT {
     ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> eligible.get() ? 1 : 0), "a");
     List<String> candidates = new ArrayList<>();
     for (long term : new long[]{1, 1, 1, 2, 2}) {
-      guard.look(term, () -> CompletableFuture.completedFuture(PEERS), candidate -> {
+      guard.check(term, () -> CompletableFuture.completedFuture(PEERS), candidate -> {
         candidates.add(term + candidate);
         return CompletableFuture.completedFuture(null);
       });
@@ -109,8 +109,8 @@ class ClockSkewTransferIT {
   void failedTransferIsRetriedInSameTerm() {
     AtomicInteger attempts = new AtomicInteger();
     ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> 1), "a");
-    for (int check = 0; check <= 3 * ClockSkewTransfer.REST; check++) {
-      guard.look(1, () -> CompletableFuture.completedFuture(PEERS), _ -> attempts.incrementAndGet() == 1
+    for (int check = 0; check <= 3 * ClockSkewTransfer.RETRY_AFTER_CHECKS; check++) {
+      guard.check(1, () -> CompletableFuture.completedFuture(PEERS), _ -> attempts.incrementAndGet() == 1
           ? CompletableFuture.failedFuture(new IllegalStateException("the members are being changed"))
           : CompletableFuture.completedFuture(null));
     }

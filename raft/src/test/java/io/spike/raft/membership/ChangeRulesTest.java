@@ -29,7 +29,7 @@ class ChangeRulesTest {
   }
 
   private static PeerReport unreachable(String name) {
-    return PeerReport.silent(name, "");
+    return PeerReport.unreachable(name, "");
   }
 
   /** A view in which node a is the leader. */
@@ -50,37 +50,37 @@ class ChangeRulesTest {
 
   @Test
   void unreachableMemberIsReplaceableWithHealthyQuorum() {
-    assertThat(ChangeRules.mayGiveUp(peer("c"), THREE)).isEmpty();
-    assertThat(ChangeRules.next(peer("c"), THREE)).isEqualTo(1);
+    assertThat(ChangeRules.checkDiscard(peer("c"), THREE)).isEmpty();
+    assertThat(ChangeRules.nextGeneration(peer("c"), THREE)).isEqualTo(1);
   }
 
   @Test
   void olderGenerationIsRejectedAndNewerAccepted() {
     View replaced = view(Set.of("a", "b", "c.3"), healthy("b", NEEDED), unreachable("c"));
-    assertThat(ChangeRules.mayGiveUp(peer("c.2"), replaced)).get().asString().contains("generation 3");
-    assertThat(ChangeRules.mayGiveUp(peer("c"), replaced)).isPresent();
-    assertThat(ChangeRules.mayGiveUp(peer("c.3"), replaced)).isEmpty();
-    assertThat(ChangeRules.next(peer("c.3"), replaced)).isEqualTo(4);
+    assertThat(ChangeRules.checkDiscard(peer("c.2"), replaced)).get().asString().contains("generation 3");
+    assertThat(ChangeRules.checkDiscard(peer("c"), replaced)).isPresent();
+    assertThat(ChangeRules.checkDiscard(peer("c.3"), replaced)).isEmpty();
+    assertThat(ChangeRules.nextGeneration(peer("c.3"), replaced)).isEqualTo(4);
     // This generation was approved, but stopped before it joined.
-    assertThat(ChangeRules.mayGiveUp(peer("c.4"), replaced)).isEmpty();
-    assertThat(ChangeRules.next(peer("c.4"), replaced)).isEqualTo(5);
+    assertThat(ChangeRules.checkDiscard(peer("c.4"), replaced)).isEmpty();
+    assertThat(ChangeRules.nextGeneration(peer("c.4"), replaced)).isEqualTo(5);
   }
 
   @Test
   void nonMemberLeaderAndRunningNodeAreNotReplaceable() {
-    assertThat(ChangeRules.mayGiveUp(peer("d"), THREE)).get().asString().contains("node 'd' is not a member");
-    assertThat(ChangeRules.mayGiveUp(peer("a"), THREE)).get().asString()
+    assertThat(ChangeRules.checkDiscard(peer("d"), THREE)).get().asString().contains("node 'd' is not a member");
+    assertThat(ChangeRules.checkDiscard(peer("a"), THREE)).get().asString()
         .contains("the current leader has the same node ID");
     View running = view(Set.of("a", "b", "c"), healthy("b", NEEDED), healthy("c", NEEDED));
-    assertThat(ChangeRules.mayGiveUp(peer("c"), running)).get().asString().contains("running");
+    assertThat(ChangeRules.checkDiscard(peer("c"), running)).get().asString().contains("running");
   }
 
   @Test
   void concurrentChangeIsRejected() {
     View joint = with(THREE,
-        v -> new View(v.self(), v.members(), v.voters(), true, v.term(), v.needed(), v.reports()));
-    assertThat(ChangeRules.mayGiveUp(peer("c"), joint)).get().asString().contains("in progress");
-    assertThat(ChangeRules.mayJoin(peer("c.1"), joint)).get().asString().contains("in progress");
+        v -> new View(v.self(), v.members(), v.voters(), true, v.term(), v.requiredIndex(), v.reports()));
+    assertThat(ChangeRules.checkDiscard(peer("c"), joint)).get().asString().contains("in progress");
+    assertThat(ChangeRules.checkJoin(peer("c.1"), joint)).get().asString().contains("in progress");
   }
 
   @Test
@@ -90,47 +90,47 @@ class ChangeRulesTest {
     PeerReport otherGeneration = healthy("b.1", NEEDED);
     PeerReport behind = healthy("b", NEEDED - 1);
     for (PeerReport unhealthy : List.of(unreachable("b"), otherTerm, otherGeneration, behind)) {
-      assertThat(ChangeRules.mayGiveUp(peer("c"), view(voters, unhealthy, unreachable("c")))).as(unhealthy.toString()).get()
+      assertThat(ChangeRules.checkDiscard(peer("c"), view(voters, unhealthy, unreachable("c")))).as(unhealthy.toString()).get()
           .asString().contains("do not form a healthy quorum; unreachable or lagging: b");
     }
     // A group of two tolerates no failure; a group of five tolerates two.
-    assertThat(ChangeRules.mayGiveUp(peer("b"), view(Set.of("a", "b"), unreachable("b")))).isPresent();
+    assertThat(ChangeRules.checkDiscard(peer("b"), view(Set.of("a", "b"), unreachable("b")))).isPresent();
     PeerReport[] five = Stream.of(healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"), unreachable("e"))
         .toArray(PeerReport[]::new);
-    assertThat(ChangeRules.mayGiveUp(peer("e"), view(Set.of("a", "b", "c", "d", "e"), five))).isEmpty();
+    assertThat(ChangeRules.checkDiscard(peer("e"), view(Set.of("a", "b", "c", "d", "e"), five))).isEmpty();
     five[0] = unreachable("b");
-    assertThat(ChangeRules.mayGiveUp(peer("e"), view(Set.of("a", "b", "c", "d", "e"), five))).isPresent();
+    assertThat(ChangeRules.checkDiscard(peer("e"), view(Set.of("a", "b", "c", "d", "e"), five))).isPresent();
   }
 
   @Test
   void onlyReachableSuccessorMayJoin() {
     Set<String> voters = Set.of("a", "b", "c");
     PeerReport slow = healthy("b", NEEDED - 500);
-    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, slow, healthy("c.1", -1)))).isEmpty();
-    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, slow, unreachable("c")))).isPresent();
-    assertThat(ChangeRules.mayJoin(peer("c.2"), view(voters, slow, healthy("c.1", -1)))).isPresent();
-    assertThat(ChangeRules.mayJoin(peer("c"), view(voters, slow, healthy("c", -1)))).isPresent();
-    assertThat(ChangeRules.mayJoin(peer("c.1"), view(voters, unreachable("b"), healthy("c.1", -1)))).isPresent();
+    assertThat(ChangeRules.checkJoin(peer("c.1"), view(voters, slow, healthy("c.1", -1)))).isEmpty();
+    assertThat(ChangeRules.checkJoin(peer("c.1"), view(voters, slow, unreachable("c")))).isPresent();
+    assertThat(ChangeRules.checkJoin(peer("c.2"), view(voters, slow, healthy("c.1", -1)))).isPresent();
+    assertThat(ChangeRules.checkJoin(peer("c"), view(voters, slow, healthy("c", -1)))).isPresent();
+    assertThat(ChangeRules.checkJoin(peer("c.1"), view(voters, unreachable("b"), healthy("c.1", -1)))).isPresent();
   }
 
   @Test
   void addRequiresQuorumOfEnlargedGroup() {
-    assertThat(ChangeRules.mayAdd(peer("d.7"), THREE)).as("three of four are healthy").isEmpty();
-    assertThat(ChangeRules.mayAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
+    assertThat(ChangeRules.checkAdd(peer("d.7"), THREE)).as("three of four are healthy").isEmpty();
+    assertThat(ChangeRules.checkAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
     View lost = view(Set.of("a", "b", "c", "d", "e"), healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"), unreachable("e"));
-    assertThat(ChangeRules.mayAdd(peer("f.7"), lost)).as("four of six").isEmpty();
+    assertThat(ChangeRules.checkAdd(peer("f.7"), lost)).as("four of six").isEmpty();
     View two = view(Set.of("a", "b"), unreachable("b"));
-    assertThat(ChangeRules.mayAdd(peer("c.7"), two)).as("two of three").isEmpty();
+    assertThat(ChangeRules.checkAdd(peer("c.7"), two)).as("two of three").isEmpty();
     View even = view(Set.of("a", "b", "c"), unreachable("b"), unreachable("c"));
-    assertThat(ChangeRules.mayAdd(peer("d.7"), even)).get().asString().contains("b, c are unreachable");
+    assertThat(ChangeRules.checkAdd(peer("d.7"), even)).get().asString().contains("b, c are unreachable");
   }
 
   @Test
   void removeMustPreserveQuorum() {
-    assertThat(ChangeRules.mayRemove("c", THREE)).as("the unreachable member").isEmpty();
-    assertThat(ChangeRules.mayRemove("b", THREE)).get().asString().contains("c is unreachable");
-    assertThat(ChangeRules.mayRemove("d", THREE)).get().asString().contains("node 'd' is not a member");
-    assertThat(ChangeRules.mayRemove("a", view(Set.of("a")))).get().asString().contains("the only member");
+    assertThat(ChangeRules.checkRemove("c", THREE)).as("the unreachable member").isEmpty();
+    assertThat(ChangeRules.checkRemove("b", THREE)).get().asString().contains("c is unreachable");
+    assertThat(ChangeRules.checkRemove("d", THREE)).get().asString().contains("node 'd' is not a member");
+    assertThat(ChangeRules.checkRemove("a", view(Set.of("a")))).get().asString().contains("the only member");
   }
 
   @Test

@@ -30,36 +30,36 @@ class DeadLeaderTest {
   @Test
   void majorityMustSuspectLeader() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a")))).isFalse();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), finding("b", TERM, false, true, 10)))).isFalse();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a")))).isFalse();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), finding("b", TERM, false, true, 10)))).isFalse();
   }
 
   @Test
   void otherTermsDuplicatesAndNonVotersDoNotCount() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("a")))).isFalse();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("b.1")))).isFalse();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("non-member")))).isFalse();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("a")))).isFalse();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("b.1")))).isFalse();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("non-member")))).isFalse();
   }
 
   @Test
   void jointConsensusRequiresBothMajorities() {
     Voters voters = new Voters(Set.of("a", "b", "d"), Set.of("a", "b", "c"));
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("d")))).isFalse();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("c"), gone("d")))).isTrue();
-    assertThat(DeadLeader.agreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("d")))).isFalse();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("c"), gone("d")))).isTrue();
+    assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
   }
 
   @Test
   void candidatesRankByLogThenEligibilityThenName() {
     Finding mine = finding("b", TERM, true, true, 10);
-    assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, true, true, 9)))).isZero();
-    assertThat(DeadLeader.before(mine, List.of(finding("c", TERM, true, true, 11)))).isEqualTo(1);
-    assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, true, false, 10)))).isZero();
-    assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, true, true, 10)))).isEqualTo(1);
-    assertThat(DeadLeader.before(mine, List.of(finding("a", TERM, false, true, 99)))).as("a node that does not suspect the leader").isZero();
+    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, true, 9)))).isZero();
+    assertThat(DeadLeader.countAhead(mine, List.of(finding("c", TERM, true, true, 11)))).isEqualTo(1);
+    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, false, 10)))).isZero();
+    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, true, 10)))).isEqualTo(1);
+    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, false, true, 99)))).as("a node that does not suspect the leader").isZero();
   }
 
   @Test
@@ -71,7 +71,7 @@ class DeadLeaderTest {
         all.add(new Finding(PeerName.parse(node), TERM, true, random.nextBoolean(),
             TermIndex.valueOf(random.nextInt(2), random.nextInt(3))));
       }
-      assertThat(all.stream().map(mine -> DeadLeader.before(mine, all))).as("%s", all)
+      assertThat(all.stream().map(mine -> DeadLeader.countAhead(mine, all))).as("%s", all)
           .containsExactlyInAnyOrder(0, 1, 2, 3);
     }
   }

@@ -154,9 +154,9 @@ class LeaderWatchIT {
     try (HeldPorts ports = new HeldPorts()) {
       int port = ports.next();
       Member member = new Member("node-2", "127.0.0.1:" + port);
-      assertThat(LeaderWatch.refuses(member)).isTrue();
+      assertThat(LeaderWatch.refusesConnections(member)).isTrue();
       try (ServerSocket full = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        assertThat(LeaderWatch.refuses(member)).as("accepts").isFalse();
+        assertThat(LeaderWatch.refusesConnections(member)).as("accepts").isFalse();
         // Fill the accept backlog until the kernel stops responding, like an unreachable host.
         boolean silent = false;
         while (!silent) {
@@ -168,7 +168,7 @@ class LeaderWatchIT {
             silent = true;
           }
         }
-        assertThat(LeaderWatch.refuses(member)).as("is silent").isFalse();
+        assertThat(LeaderWatch.refusesConnections(member)).as("is silent").isFalse();
       }
     } finally {
       for (Socket socket : waiting) {

@@ -31,16 +31,16 @@ class MembersTest {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Members members = new Members("one", List.of(ONE, TWO), member -> client(member, timer))) {
       List<String> connected = new ArrayList<>();
-      members.greet(client -> connected.add(client.peer()));
+      members.onEachPeer(client -> connected.add(client.peer()));
 
-      members.configured(List.of(ONE, new Member("two", "10.0.0.1:2"), THREE));
+      members.onConfiguration(List.of(ONE, new Member("two", "10.0.0.1:2"), THREE));
       assertThat(connected).containsExactly("two", "three");
       assertThat(members.clients()).containsOnlyKeys("two", "three");
       assertThat(members.inOrder()).as("a configured address takes precedence").containsExactly(ONE, TWO, THREE);
 
-      members.configured(List.of(ONE));
+      members.onConfiguration(List.of(ONE));
       assertThat(members.clients()).as("settings do not confer membership").isEmpty();
-      members.configured(List.of(THREE));
+      members.onConfiguration(List.of(THREE));
       assertThat(members.clients()).as("a non-member contacts the configured peers").containsOnlyKeys("two", "three");
     }
   }
@@ -49,10 +49,10 @@ class MembersTest {
   void announcedAddressOverridesSettingsAndLog() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Members members = new Members("one", List.of(ONE, TWO), member -> client(member, timer))) {
-      assertThat(members.moved("two", "10.0.0.9:2")).isTrue();
-      assertThat(members.moved("two", "10.0.0.9:2")).as("unchanged address").isFalse();
-      assertThat(members.moved("three", "10.0.0.9:3")).as("not yet a member").isFalse();
-      members.configured(List.of(ONE, TWO, THREE));
+      assertThat(members.updateAddress("two", "10.0.0.9:2")).isTrue();
+      assertThat(members.updateAddress("two", "10.0.0.9:2")).as("unchanged address").isFalse();
+      assertThat(members.updateAddress("three", "10.0.0.9:3")).as("not yet a member").isFalse();
+      members.onConfiguration(List.of(ONE, TWO, THREE));
       assertThat(members.address("two")).isEqualTo("10.0.0.9:2");
       assertThat(members.address("three")).isEqualTo("10.0.0.9:3");
       assertThat(members.address("four")).isNull();

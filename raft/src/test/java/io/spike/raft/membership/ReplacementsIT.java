@@ -56,7 +56,7 @@ class ReplacementsIT {
 
     private List<PeerReport> reports() {
       return List.of(report("a", end), report("b", applied),
-          running.isEmpty() ? PeerReport.silent("c", "") : report(running, applied));
+          running.isEmpty() ? PeerReport.unreachable("c", "") : report(running, applied));
     }
 
     private PeerReport report(String id, long at) {
@@ -76,7 +76,7 @@ class ReplacementsIT {
 
     boolean isApproved() {
       try {
-        return ByteBuffer.wrap(replacements.giveUp(REQUEST).join()).getInt() == 1;
+        return ByteBuffer.wrap(replacements.approveDiscard(REQUEST).join()).getInt() == 1;
       } catch (CompletionException e) {
         assertThat(e).hasCauseInstanceOf(UnavailableException.class);
         return false;
@@ -99,7 +99,7 @@ class ReplacementsIT {
     }
 
     @Override
-    public long end() {
+    public long lastIndex() {
       return end;
     }
 
@@ -115,7 +115,7 @@ class ReplacementsIT {
     }
 
     @Override
-    public CompletableFuture<?> change(@Nullable PeerName leaves, @Nullable PeerName joins, String address) {
+    public CompletableFuture<?> changeVoters(@Nullable PeerName leaves, @Nullable PeerName joins, String address) {
       throw new AssertionError("unexpected membership change");
     }
   }
@@ -161,10 +161,10 @@ class ReplacementsIT {
       // Establish a baseline well below the later silence, even on a slow machine.
       Awaitility.await().atMost(Duration.ofSeconds(30))
           .until(() -> group.silence(peer).orElse(Long.MAX_VALUE) < TimeUnit.SECONDS.toNanos(2));
-      long end = group.end();
+      long end = group.lastIndex();
       cluster.kill(name);
       cluster.write(leader, "without it");
-      assertThat(group.end()).isGreaterThan(end);
+      assertThat(group.lastIndex()).isGreaterThan(end);
       Awaitility.await().atMost(Duration.ofSeconds(30))
           .until(() -> group.silence(peer).orElse(0) > TimeUnit.SECONDS.toNanos(3));
       assertThat(group.silence(new PeerName("non-member", 0))).isEmpty();
@@ -173,7 +173,7 @@ class ReplacementsIT {
 
   @Test
   void malformedRequestIsRejected() {
-    assertThatThrownBy(() -> new BusyLeader().replacements.giveUp(new byte[2]).join())
+    assertThatThrownBy(() -> new BusyLeader().replacements.approveDiscard(new byte[2]).join())
         .hasMessageContaining("malformed admission request");
   }
 }

@@ -25,7 +25,7 @@ class PeerClientTest {
             Grpc.addressedTo(UUID.randomUUID(), "node-2"), () -> null);
         var client = new PeerClient("node-2", channel, Duration.ofHours(1), timer)) {
       for (int i = 0; i < 50; i++) {
-        var response = client.ask(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
+        var response = client.send(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
         assertThatThrownBy(() -> response.get(20, TimeUnit.SECONDS)).cause()
             .isInstanceOfSatisfying(UnavailableException.class, failure -> {
               assertThat(failure.reason()).isEqualTo(Reason.NO_LEADER);
@@ -42,11 +42,11 @@ class PeerClientTest {
         var channel = new PeerChannel("127.0.0.1:" + silent.getLocalPort(), null,
             Grpc.addressedTo(UUID.randomUUID(), "node-2"), () -> null);
         var client = new PeerClient("node-2", channel, Duration.ofHours(1), timer)) {
-      var proposal = client.ask(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
-      var task = client.ask(PeerRpc.Kind.TASK, new byte[1], Duration.ofMinutes(5));
-      client.giveUpProposals();
+      var proposal = client.send(PeerRpc.Kind.PROPOSE, new byte[1], Duration.ofMinutes(5));
+      var task = client.send(PeerRpc.Kind.TASK, new byte[1], Duration.ofMinutes(5));
+      client.abandonProposals();
       assertThat(proposal).isCompletedExceptionally();
-      assertThat(client.givenUp()).isEqualTo(1);
+      assertThat(client.abandonedProposals()).isEqualTo(1);
       assertThat(task).isNotDone();
     }
   }

@@ -14,22 +14,22 @@ class StuckFollowerTest {
 
   @Test
   void followerIsStuckAfterConsecutiveFailedChecks() {
-    for (int i = 1; i < StuckFollower.LOOKS; i++) {
-      assertThat(stuck.look(follower(1, 60_000))).as("check %d", i).isFalse();
+    for (int i = 1; i < StuckFollower.CHECKS; i++) {
+      assertThat(stuck.check(follower(1, 60_000))).as("check %d", i).isFalse();
     }
-    assertThat(stuck.look(follower(1, 60_000))).isTrue();
+    assertThat(stuck.check(follower(1, 60_000))).isTrue();
   }
 
   @Test
   void healthyCheckResetsCount() {
     for (RoleInfoProto healthy : new RoleInfoProto[]{follower(0, 60_000), follower(3, 200),
         RoleInfoProto.newBuilder().setLeaderInfo(LeaderInfoProto.getDefaultInstance()).build()}) {
-      for (int i = 1; i < StuckFollower.LOOKS; i++) {
-        assertThat(stuck.look(follower(1, 60_000))).isFalse();
+      for (int i = 1; i < StuckFollower.CHECKS; i++) {
+        assertThat(stuck.check(follower(1, 60_000))).isFalse();
       }
-      assertThat(stuck.look(healthy)).isFalse();
-      assertThat(stuck.look(follower(1, 60_000))).as("the count starts over").isFalse();
-      assertThat(stuck.look(healthy)).isFalse();
+      assertThat(stuck.check(healthy)).isFalse();
+      assertThat(stuck.check(follower(1, 60_000))).as("the count starts over").isFalse();
+      assertThat(stuck.check(healthy)).isFalse();
     }
   }
 

@@ -135,10 +135,10 @@ class ConfirmedReadsTest {
       }
       return CompletableFuture.completedFuture(APPLIED);
     }, timer);
-    assertThatThrownBy(() -> follower.readable().get(20, TimeUnit.SECONDS)).cause()
+    assertThatThrownBy(() -> follower.readIndex().get(20, TimeUnit.SECONDS)).cause()
         .isInstanceOf(UnavailableException.class);
     broken.set(false);
-    assertThat(follower.readable().get(20, TimeUnit.SECONDS)).isEqualTo(APPLIED);
+    assertThat(follower.readIndex().get(20, TimeUnit.SECONDS)).isEqualTo(APPLIED);
   }
 
   @Test

@@ -22,9 +22,9 @@ class KnownMembersTest {
     Member other = new Member("b", "127.0.0.1:2");
     KnownMembers known = new KnownMembers(settings);
     assertThat(known.all()).containsExactly(self);
-    known.note(List.of(moved, other));
+    known.save(List.of(moved, other));
     assertThat(known.all()).as("settings take precedence").containsExactly(self, other);
-    known.note(List.of(self));
+    known.save(List.of(self));
     assertThat(new KnownMembers(settings).all()).as("a sole member still remembers former peers")
         .containsExactly(self, other);
 

@@ -71,13 +71,13 @@ public class LogCheckTest {
       byte[] torn = whole.clone();
       Arrays.fill(torn, cut, to, (byte) 0);
       LogCheck.Scan scan = LogCheck.scan(torn);
-      assertThat(scan.torn()).as("cut at %d", cut).isTrue();
+      assertThat(scan.isTorn()).as("cut at %d", cut).isTrue();
       assertThat(scan.end()).isEqualTo(from);
       assertThat(scan.records()).isEqualTo(1);
     }
     byte[] hole = whole.clone();
     Arrays.fill(hole, 2048, 2560, (byte) 0);
-    assertThat(LogCheck.scan(hole).torn()).isTrue();
+    assertThat(LogCheck.scan(hole).isTorn()).isTrue();
   }
 
   @Test
@@ -89,7 +89,7 @@ public class LogCheckTest {
       bad[bit / 8] ^= (byte) (1 << bit % 8);
       LogCheck.Scan scan = LogCheck.scan(bad);
       assertThat(scan.fault()).as("bit %d", bit).isNotNull();
-      assertThat(scan.torn()).as("bit %d", bit).isFalse();
+      assertThat(scan.isTorn()).as("bit %d", bit).isFalse();
     }
   }
 
@@ -97,7 +97,7 @@ public class LogCheckTest {
   void holeBeforeLastRecordIsNotTorn() {
     byte[] bad = segment(700, 5000, 900);
     Arrays.fill(bad, 2048, 2560, (byte) 0);
-    assertThat(LogCheck.scan(bad).torn()).isFalse();
+    assertThat(LogCheck.scan(bad).isTorn()).isFalse();
   }
 
   @Test

@@ -138,7 +138,7 @@ class SnapshotFetcherTest {
 
     Files.write(scratch.resolve("install.part.77.00000001"), new byte[50]);
     Files.createDirectories(scratch.resolve("install.files"));
-    fetcher.dropRemains();
+    fetcher.deleteLeftovers();
     assertThat(scratch()).isEmpty();
   }
 

@@ -203,18 +203,18 @@ class SnapshotTakerIT {
   void byteOrEntryThresholdRequestsOneSnapshot(@TempDir Path directory) throws IOException {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply((int) EVERY_ENTRIES - 1);
-      node.taker.watch();
+      node.taker.takeIfDue();
       node.bytes.set(EVERY_BYTES - 1);
-      node.taker.watch();
+      node.taker.takeIfDue();
       assertThat(node.requests.get()).isZero();
 
       node.apply(1);
       node.installing = true;
-      node.taker.watch();
+      node.taker.takeIfDue();
       assertThat(node.requests.get()).isZero();
       node.installing = false;
-      node.taker.watch();
-      node.taker.watch();
+      node.taker.takeIfDue();
+      node.taker.takeIfDue();
       node.permits.release();
       Awaitility.await().atMost(TIMEOUT).until(() -> node.snapshots.newest().index() == EVERY_ENTRIES - 1);
       // Requests are served in order, so a duplicate would have been counted by now.
@@ -226,7 +226,7 @@ class SnapshotTakerIT {
       node.apply(1);
       // watch() has no effect until the previous request has completed.
       Awaitility.await().atMost(TIMEOUT).until(() -> {
-        node.taker.watch();
+        node.taker.takeIfDue();
         return node.requests.get() == 3;
       });
       node.permits.release();
@@ -285,7 +285,7 @@ class SnapshotTakerIT {
       node.snapshots.cleanupOldSnapshots(keep(2));
       assertThat(node.snapshots.list()).hasSize(2);
       assertThat(scratch).isDirectoryContaining("glob:**retired.*");
-      node.taker.watch();
+      node.taker.takeIfDue();
       Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> assertThat(scratch).isEmptyDirectory());
       assertThat(node.snapshots.keepNewest()).isTrue();
       assertThat(node.snapshots.list()).singleElement().extracting(RaftPosition::index).isEqualTo(2L);

@@ -29,7 +29,7 @@ final class AccessDecider {
       case AuditEvent.AccessRecorded e -> log.stream().equals(NodeErasure.stream(e.node()))
           ? decide(head, e)
           : Decision.refuse(new Refusal.Malformed());
-      case AuditEvent.RetentionChanged e -> isValidRetention(e.answers()) && isValidRetention(e.denials())
+      case AuditEvent.RetentionChanged e -> isValidRetention(e.accessDays()) && isValidRetention(e.denialDays())
           ? Decision.accept(e)
           : Decision.refuse(new Refusal.Malformed());
       case AuditEvent.RecordsRemoved e -> remove(RetentionHead.find(log.head()), e, log);
@@ -45,14 +45,14 @@ final class AccessDecider {
     if (event.entries().isEmpty() || event.entries().size() > RetentionHead.MAX_REMOVED) {
       return Decision.refuse(new Refusal.Malformed());
     }
-    int days = head.days(event.which());
-    long before = head.removed(event.which());
+    int days = head.days(event.records());
+    long before = head.removed(event.records());
     for (long sequence : event.entries()) {
       Optional<Header> entry = sequence <= before ? Optional.empty() : log.entry(sequence).map(Entry::header);
       if (days == 0 || entry.isEmpty() || log.logTime() - entry.get().logTime() < days * DAY) {
         return Decision.refuse(new Refusal.NothingNew());
       }
-      if (entry.get().tenant() != log.tenant() || !event.which().areIn(entry.get().kind())) {
+      if (entry.get().tenant() != log.tenant() || !event.records().areIn(entry.get().kind())) {
         return Decision.refuse(new Refusal.Malformed());
       }
       before = sequence;

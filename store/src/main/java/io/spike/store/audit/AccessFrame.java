@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.spike.store.crypto.Crypto;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.merkle.MerkleTree;
 import io.spike.store.merkle.TreeHash;
 import io.spike.store.proto.Accesses;
@@ -83,13 +83,13 @@ public record AccessFrame(long first, byte[] seed, List<byte[]> records) {
         .addAllRecords(records.stream().map(UnsafeByteOperations::unsafeWrap).toList()).build().toByteArray();
   }
 
-  public static AccessFrame decode(long first, byte[] content) throws UnopenableException {
+  public static AccessFrame decode(long first, byte[] content) throws DecryptionException {
     try {
       Accesses in = Accesses.parseFrom(content);
       return new AccessFrame(first, in.getSeed().toByteArray(),
           in.getRecordsList().stream().map(ByteString::toByteArray).toList());
     } catch (InvalidProtocolBufferException _) {
-      throw new UnopenableException("malformed access records");
+      throw new DecryptionException("malformed access records");
     }
   }
 

@@ -1,7 +1,7 @@
 package io.spike.store.audit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proto.Access;
 
 /**
@@ -43,14 +43,14 @@ public record AccessRecord(String actor, String operation, String path, String p
     return (count == 1 ? out : out.setCount(count).setLast(last)).build().toByteArray();
   }
 
-  public static AccessRecord decode(byte[] record) throws UnopenableException {
+  public static AccessRecord decode(byte[] record) throws DecryptionException {
     try {
       Access in = Access.parseFrom(record);
       return new AccessRecord(in.getActor(), in.getOperation(), in.getPath(), in.getPolicy(), in.getClientAddress(),
           in.getRequest(), in.getTime(), in.getOutcome(), in.getVersion(), Math.max(1, in.getCount()),
           in.getLast() == 0 ? in.getTime() : in.getLast(), in.getPresenter(), in.getLogin());
     } catch (InvalidProtocolBufferException _) {
-      throw new UnopenableException("malformed access record");
+      throw new DecryptionException("malformed access record");
     }
   }
 
@@ -60,7 +60,7 @@ public record AccessRecord(String actor, String operation, String path, String p
   }
 
   /** Merges two records of the same {@link #kind}, keeping this one's request ID. */
-  public AccessRecord and(AccessRecord other) {
+  public AccessRecord merge(AccessRecord other) {
     return new AccessRecord(actor, operation, path, policy, address, request, Math.min(time, other.time), outcome,
         version, count + other.count, Math.max(last, other.last), presenter, login);
   }

@@ -89,10 +89,10 @@ public sealed interface AuditEvent extends Event, Command {
   /**
    * Sets the tenant's audit retention, in days of log time.
    *
-   * @param answers days for access records, 0 for unlimited
-   * @param denials days for denials, 0 for unlimited
+   * @param accessDays days for access records, 0 for unlimited
+   * @param denialDays days for denials, 0 for unlimited
    */
-  record RetentionChanged(int answers, int denials) implements AuditEvent {
+  record RetentionChanged(int accessDays, int denialDays) implements AuditEvent {
 
     /** A century. */
     public static final int MAX_DAYS = 36_500;
@@ -108,28 +108,28 @@ public sealed interface AuditEvent extends Event, Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
-      return RequestFingerprint.of(kind(), List.of((long) answers, (long) denials));
+    public RequestFingerprint fingerprint() {
+      return RequestFingerprint.of(kind(), List.of((long) accessDays, (long) denialDays));
     }
 
     @Override
     public byte[] facts() {
-      return ByteBuffer.allocate(4 + 4).putInt(answers).putInt(denials).array();
+      return ByteBuffer.allocate(4 + 4).putInt(accessDays).putInt(denialDays).array();
     }
 
     @Override
     public void write(io.spike.store.proto.Command.Builder out) {
-      out.getChangeRetentionBuilder().setAnswers(answers).setDenials(denials);
+      out.getChangeRetentionBuilder().setAnswers(accessDays).setDenials(denialDays);
     }
   }
 
   /**
    * Expired records were removed from entries of this tenant. The entries and their commitments remain.
    *
-   * @param which the kind of all these records
+   * @param records the kind of all these records
    * @param entries sequences, ascending, at least one
    */
-  record RecordsRemoved(RetentionHead.Records which, List<Long> entries) implements AuditEvent {
+  record RecordsRemoved(RetentionHead.Records records, List<Long> entries) implements AuditEvent {
 
     @Override
     public EntryKind kind() {
@@ -143,12 +143,12 @@ public sealed interface AuditEvent extends Event, Command {
 
     @Override
     public byte[] facts() {
-      return Fields.putNumbers(ByteBuffer.allocate(1 + Fields.size(entries)).put((byte) which.code()), entries).array();
+      return Fields.putNumbers(ByteBuffer.allocate(1 + Fields.size(entries)).put((byte) records.code()), entries).array();
     }
 
     @Override
     public void write(io.spike.store.proto.Command.Builder out) {
-      out.getRemoveRecordsBuilder().setWhich(which.code()).addAllEntries(entries);
+      out.getRemoveRecordsBuilder().setWhich(records.code()).addAllEntries(entries);
     }
   }
 
@@ -176,13 +176,13 @@ public sealed interface AuditEvent extends Event, Command {
     });
     if (this instanceof RecordsRemoved removed) {
       removed.entries().forEach(entry -> {
-        if (removed.which() == RetentionHead.Records.ANSWERS) {
+        if (removed.records() == RetentionHead.Records.ANSWERS) {
           fold.removeValue(entry);
         } else {
           fold.removeDescriptor(entry);
         }
       });
-      fold.noteRemoval();
+      fold.recordRemoval();
     }
   }
 

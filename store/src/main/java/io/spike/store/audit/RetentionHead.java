@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * The head of a tenant's retention stream: how long access records and denials are kept. Immutable.
  *
  * @param last sequence of the stream's newest entry, 0 for none
- * @param answers days that access records are kept, 0 for unlimited
- * @param denials days that denials are kept, 0 for unlimited
+ * @param accessDays days that access records are kept, 0 for unlimited
+ * @param denialDays days that denials are kept, 0 for unlimited
  * @param accessRemoved sequence of the newest entry whose access records were removed, 0 for none
  * @param denialsRemoved the same for denials
  */
-public record RetentionHead(long last, int answers, int denials, long accessRemoved, long denialsRemoved) {
+public record RetentionHead(long last, int accessDays, int denialDays, long accessRemoved, long denialsRemoved) {
 
   /** The kinds of record that can expire. */
   public enum Records {
@@ -67,7 +67,7 @@ public record RetentionHead(long last, int answers, int denials, long accessRemo
 
   /** Retention of such records in days, 0 for unlimited. */
   public int days(Records records) {
-    return records == Records.ANSWERS ? answers : denials;
+    return records == Records.ANSWERS ? accessDays : denialDays;
   }
 
   /** Sequence of the newest entry from which such records were removed, 0 for none. */
@@ -76,20 +76,20 @@ public record RetentionHead(long last, int answers, int denials, long accessRemo
   }
 
   RetentionHead after(long sequence, AuditEvent.RetentionChanged event) {
-    return new RetentionHead(sequence, event.answers(), event.denials(), accessRemoved, denialsRemoved);
+    return new RetentionHead(sequence, event.accessDays(), event.denialDays(), accessRemoved, denialsRemoved);
   }
 
   RetentionHead after(long sequence, AuditEvent.RecordsRemoved event) {
     long newest = event.entries().getLast();
-    return event.which() == Records.ANSWERS
-        ? new RetentionHead(sequence, answers, denials, newest, denialsRemoved)
-        : new RetentionHead(sequence, answers, denials, accessRemoved, newest);
+    return event.records() == Records.ANSWERS
+        ? new RetentionHead(sequence, accessDays, denialDays, newest, denialsRemoved)
+        : new RetentionHead(sequence, accessDays, denialDays, accessRemoved, newest);
   }
 
   /** The stored head, as docs/verify.md lays it out. */
   public byte[] encode() {
-    return ByteBuffer.allocate(2 + 8 + 4 + 4 + 8 + 8).putShort((short) FORMAT).putLong(last).putInt(answers)
-        .putInt(denials).putLong(accessRemoved).putLong(denialsRemoved).array();
+    return ByteBuffer.allocate(2 + 8 + 4 + 4 + 8 + 8).putShort((short) FORMAT).putLong(last).putInt(accessDays)
+        .putInt(denialDays).putLong(accessRemoved).putLong(denialsRemoved).array();
   }
 
   /** Whether a stored head of the audit subject is a retention head. */

@@ -8,7 +8,7 @@ import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.Ed25519;
 import io.spike.store.files.DamagedException;
 import io.spike.store.log.LogCopy;
-import io.spike.store.log.LogPart;
+import io.spike.store.log.LogChunk;
 import io.spike.store.log.LogState;
 import io.spike.store.log.ChunkVerifier;
 import java.io.DataInputStream;
@@ -24,7 +24,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The backup file format: a header line; each {@link LogPart} prefixed by its length (u32); a zero; the log's signed
+ * The backup file format: a header line; each {@link LogChunk} prefixed by its length (u32); a zero; the log's signed
  * checkpoint (u32 length and text, empty if no key was available); a signature over the SHA-256 of everything before it
  * (64 bytes, zeros if unsigned); and the SHA-256 of everything before that. Stateless.
  *
@@ -51,7 +51,7 @@ public final class BackupFile {
   @FunctionalInterface
   public interface Reader {
     /** Receives the next chunk and the proposal that restores it into an empty log. */
-    void accept(LogPart chunk, byte[] proposal) throws IOException;
+    void accept(LogChunk chunk, byte[] proposal) throws IOException;
   }
 
   private BackupFile() {}
@@ -66,7 +66,7 @@ public final class BackupFile {
     DataOutputStream out = new DataOutputStream(new DigestOutputStream(file, digest));
     ChunkVerifier check = new ChunkVerifier();
     out.write(MAGIC);
-    log.writeChunks(Crypto.random(LogPart.ID), chunk -> {
+    log.writeChunks(Crypto.random(LogChunk.ID), chunk -> {
       check.accept(chunk);
       byte[] bytes = chunk.encode();
       out.writeInt(bytes.length);
@@ -111,7 +111,7 @@ public final class BackupFile {
       for (int length = length(in, MAX_CHUNK_BYTES); length > 0; length = length(in, MAX_CHUNK_BYTES)) {
         byte[] bytes = new byte[length];
         in.readFully(bytes);
-        LogPart chunk = LogPart.decode(bytes)
+        LogChunk chunk = LogChunk.decode(bytes)
             .orElseThrow(() -> new DamagedException("the backup contains a malformed chunk", null));
         check.accept(chunk);
         reader.accept(chunk, bytes);

@@ -323,12 +323,12 @@ public sealed interface ClusterEvent extends Event, Command {
     switch (this) {
       case Initialized _ -> fold.createSystemTenant();
       // The seal is an input to every authorization, so earlier decisions must be made again.
-      case Sealed _,Unsealed _ -> fold.changeRights(0);
+      case Sealed _,Unsealed _ -> fold.changePermissions(0);
       case KeysRewrapped e -> e.entries().forEach(fold::removeKeys);
       case RootRotationClosed _ -> fold.removeKeys(Cluster.existing(old).root().since());
       case FeatureLevelRaised e -> {
         if (e.level() == FeatureLevel.USE) {
-          fold.countUse();
+          fold.countUsage();
         }
       }
       case ShardsDistributed _,RecoveryShardsGiven _,RootRotationStarted _,MemberChanged _,EpochStarted _ -> {

@@ -3,8 +3,8 @@ package io.spike.store.codec;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +16,12 @@ final class HeaderCodec {
   static final int FORMAT = 1;
   private static final int FIXED = 2 + 2 + 8 * 3 + 4 + 1 + 2 + 16 * 3 + 2 + 2 + 8 * 5 + 4 + 4 + 8 * 3 + 1 + 1;
   private static final int LOG_TIME = 2 + 2 + 8 * 3 + 4 + 1 + 2 + 16 * 3 + 2 + 2;
-  private static final int PART = 1 + 4 + PartInfo.COMMITMENT;
+  private static final int PAYLOAD_BYTES = 1 + 4 + PayloadInfo.COMMITMENT;
 
   private HeaderCodec() {}
 
   static int size(Header header) {
-    return FIXED + 4 * header.scopes().size() + PART * header.parts().size();
+    return FIXED + 4 * header.scopes().size() + PAYLOAD_BYTES * header.payloads().size();
   }
 
   /** Appends the header as docs/verify.md lays it out. */
@@ -41,9 +41,9 @@ final class HeaderCodec {
     for (int scope : header.scopes()) {
       out.putInt(scope);
     }
-    out.put((byte) header.parts().size());
-    for (PartInfo part : header.parts()) {
-      out.put((byte) part.part().code()).putInt(part.size()).put(part.commitment());
+    out.put((byte) header.payloads().size());
+    for (PayloadInfo part : header.payloads()) {
+      out.put((byte) part.type().code()).putInt(part.size()).put(part.commitment());
     }
   }
 
@@ -88,19 +88,19 @@ final class HeaderCodec {
     for (int n = Byte.toUnsignedInt(in.get()); n > 0; n--) {
       scopes.add(in.getInt());
     }
-    List<PartInfo> parts = new ArrayList<>();
+    List<PayloadInfo> payloads = new ArrayList<>();
     for (int n = Byte.toUnsignedInt(in.get()); n > 0; n--) {
-      Part part = Part.of(Byte.toUnsignedInt(in.get()));
+      PayloadType part = PayloadType.of(Byte.toUnsignedInt(in.get()));
       int size = in.getInt();
-      byte[] commitment = new byte[PartInfo.COMMITMENT];
+      byte[] commitment = new byte[PayloadInfo.COMMITMENT];
       in.get(commitment);
-      parts.add(new PartInfo(part, size, commitment));
+      payloads.add(new PayloadInfo(part, size, commitment));
     }
     if (in.position() - start != length) {
       throw new IllegalArgumentException("header declares " + length + " bytes but has " + (in.position() - start));
     }
     return new Header(clusterEpoch, sequence, previous, tenant, kind, stream, actor, request, ordinal, count, logTime,
         stamp, validUntil, tenantAuthorization, systemAuthorization, keyEpoch, rootEpoch, version, generation,
-        deletionTime, List.copyOf(scopes), List.copyOf(parts));
+        deletionTime, List.copyOf(scopes), List.copyOf(payloads));
   }
 }

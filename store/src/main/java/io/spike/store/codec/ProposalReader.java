@@ -7,13 +7,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.crypto.Payload;
 import io.spike.store.entry.Blinded;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proposal.Revision;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,18 +54,18 @@ public final class ProposalReader {
     Command command = Subjects.command(Subject.of(in.getSubject()), in);
     require(in.getKind() == command.kind().code());
     require(in.getScopesCount() <= 255);
-    List<EncryptedPart> parts = new ArrayList<>();
+    List<EncryptedPayload> payloads = new ArrayList<>();
     int last = 0;
-    for (var part : in.getPartsList()) {
-      require(part.getNumber() > last);
-      last = part.getNumber();
-      byte[] stored = part.getPayload().toByteArray();
-      require(Payload.wellFormed(stored, part.getSize()));
-      parts.add(new EncryptedPart(
-          new PartInfo(Part.of(last), part.getSize(), exactly(part.getCommitment(), PartInfo.COMMITMENT)), stored));
+    for (var payload : in.getPartsList()) {
+      require(payload.getNumber() > last);
+      last = payload.getNumber();
+      byte[] stored = payload.getPayload().toByteArray();
+      require(Payload.isWellFormed(stored, payload.getSize()));
+      payloads.add(new EncryptedPayload(
+          new PayloadInfo(PayloadType.of(last), payload.getSize(), exactly(payload.getCommitment(), PayloadInfo.COMMITMENT)), stored));
     }
     return new EncryptedCommand(command, blinded(in.getStream()), in.getKeyEpoch(), List.copyOf(in.getScopesList()),
-        List.copyOf(parts));
+        List.copyOf(payloads));
   }
 
   private static Blinded blinded(ByteString bytes) {

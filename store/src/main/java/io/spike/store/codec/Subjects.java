@@ -42,7 +42,7 @@ final class Subjects {
       case NOTE -> MetadataEvent.read(kind);
       case SCOPE -> ScopeEvent.read(kind, facts);
       case ISSUER -> IssuerEvent.read(kind);
-      case USE -> throw nothingAbout(kind.subject());
+      case USE -> throw unsupportedSubject(kind.subject());
     };
   }
 
@@ -58,11 +58,11 @@ final class Subjects {
       case NOTE -> MetadataCommand.read(in);
       case SCOPE -> ScopeEvent.read(in);
       case ISSUER -> IssuerCommand.read(in);
-      case USE -> throw nothingAbout(subject);
+      case USE -> throw unsupportedSubject(subject);
     };
   }
 
-  private static IllegalArgumentException nothingAbout(Subject subject) {
+  private static IllegalArgumentException unsupportedSubject(Subject subject) {
     return new IllegalArgumentException("subject " + subject + " has no events or commands");
   }
 }

@@ -85,7 +85,7 @@ public final class CipherKeys implements AutoCloseable {
     for (SecretBytes key : Stream.concat(own.values().stream(), imported.stream()).toList()) {
       boolean authentic;
       try (InputStream first = encrypted.open()) {
-        authentic = GcmStream.opens(key, first, length);
+        authentic = GcmStream.isAuthentic(key, first, length);
       }
       if (authentic) {
         return Optional.of(GcmStream.decrypt(key, encrypted.open(), length));
@@ -97,7 +97,7 @@ public final class CipherKeys implements AutoCloseable {
   private static Optional<byte[]> decrypt(SecretBytes key, byte[] encrypted, int offset) {
     try {
       return Optional.of(Crypto.decrypt(key, NO_AAD, encrypted, offset));
-    } catch (UnopenableException _) {
+    } catch (DecryptionException _) {
       return Optional.empty();
     }
   }

@@ -95,9 +95,9 @@ public final class Crypto {
   /**
    * Decrypts the output of {@link #encrypt}, from {@code offset} to the end of {@code encrypted}.
    *
-   * @throws UnopenableException if authentication fails
+   * @throws DecryptionException if authentication fails
    */
-  public static byte[] decrypt(SecretBytes key, byte[] aad, byte[] encrypted, int offset) throws UnopenableException {
+  public static byte[] decrypt(SecretBytes key, byte[] aad, byte[] encrypted, int offset) throws DecryptionException {
     return key.use(Gcm::new).decrypt(aad, encrypted, offset);
   }
 
@@ -127,15 +127,15 @@ public final class Crypto {
       }
     }
 
-    byte[] decrypt(byte[] aad, byte[] encrypted, int offset) throws UnopenableException {
+    byte[] decrypt(byte[] aad, byte[] encrypted, int offset) throws DecryptionException {
       if (encrypted.length - offset < NONCE + TAG) {
-        throw new UnopenableException("ciphertext is shorter than nonce and tag");
+        throw new DecryptionException("ciphertext is shorter than nonce and tag");
       }
       try {
         init(cipher, Cipher.DECRYPT_MODE, key, encrypted, offset, aad);
         return cipher.doFinal(encrypted, offset + NONCE, encrypted.length - offset - NONCE);
       } catch (AEADBadTagException _) {
-        throw new UnopenableException("ciphertext cannot be decrypted with this key");
+        throw new DecryptionException("ciphertext cannot be decrypted with this key");
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("AES-256-GCM is not available in this JVM", e);
       }

@@ -54,7 +54,7 @@ final class GcmStream {
   }
 
   /** Whether {@code encrypted}, nonce to tag of {@code length} bytes, was encrypted under this key. */
-  static boolean opens(SecretBytes key, InputStream encrypted, long length) throws IOException {
+  static boolean isAuthentic(SecretBytes key, InputStream encrypted, long length) throws IOException {
     byte[] nonce = nonce(encrypted);
     Cipher counter = counter(key, nonce);
     Cipher gcm = gcm(key, nonce);
@@ -85,7 +85,7 @@ final class GcmStream {
     }
   }
 
-  /** The plaintext of a message verified by {@link #opens}. Closing the result closes {@code encrypted}. */
+  /** The plaintext of a message verified by {@link #isAuthentic}. Closing the result closes {@code encrypted}. */
   static InputStream decrypt(SecretBytes key, InputStream encrypted, long length) throws IOException {
     return new Plaintext(encrypted, counter(key, nonce(encrypted)), textLength(length));
   }

@@ -39,7 +39,7 @@ public final class HoldersKey implements AutoCloseable {
    *
    * @param once {@code wrapped} after unwrapping with the root key; the caller keeps ownership
    */
-  public SecretBytes unwrap(WrappedKey wrapped, SecretBytes once) throws UnopenableException {
+  public SecretBytes unwrap(WrappedKey wrapped, SecretBytes once) throws DecryptionException {
     return key.unwrap(new WrappedKey(wrapped.type(), wrapped.tenant(), wrapped.keyEpoch(), EPOCH, once.copy()));
   }
 

@@ -59,9 +59,9 @@ public final class Hpke {
   }
 
   /** Reverses {@link #encrypt}; the caller keeps ownership of the private key {@code pkcs8}. */
-  public static byte[] decrypt(SecretBytes pkcs8, byte[] info, byte[] encrypted) throws UnopenableException {
+  public static byte[] decrypt(SecretBytes pkcs8, byte[] info, byte[] encrypted) throws DecryptionException {
     if (encrypted.length < PUBLIC_KEY + Crypto.TAG) {
-      throw new UnopenableException("ciphertext is shorter than key and tag");
+      throw new DecryptionException("ciphertext is shorter than key and tag");
     }
     byte[] encoded = pkcs8.copy();
     try {
@@ -70,9 +70,9 @@ public final class Hpke {
           .decapsulate(Arrays.copyOf(encrypted, PUBLIC_KEY));
       return cipher(Cipher.DECRYPT_MODE, shared, info).doFinal(encrypted, PUBLIC_KEY, encrypted.length - PUBLIC_KEY);
     } catch (AEADBadTagException _) {
-      throw new UnopenableException("ciphertext cannot be decrypted with this key");
+      throw new DecryptionException("ciphertext cannot be decrypted with this key");
     } catch (GeneralSecurityException e) {
-      throw new UnopenableException("ciphertext does not start with a valid public key: " + e.getMessage());
+      throw new DecryptionException("ciphertext does not start with a valid public key: " + e.getMessage());
     } finally {
       Crypto.wipe(encoded);
     }

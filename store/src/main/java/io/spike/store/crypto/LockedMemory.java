@@ -34,7 +34,7 @@ final class LockedMemory {
   }
 
   /** A zeroed slice for {@code bytes} bytes; throws {@link IllegalStateException} when the policy or bound forbids. */
-  synchronized Lease take(int bytes) {
+  synchronized Lease allocate(int bytes) {
     int blocks = Math.max(1, Math.ceilDiv(bytes, LockedRegion.BLOCK_BYTES));
     if (blocks * (long) LockedRegion.BLOCK_BYTES <= REGION_BYTES) {
       for (var region : regions.reversed()) {

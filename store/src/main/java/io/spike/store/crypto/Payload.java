@@ -2,7 +2,7 @@ package io.spike.store.crypto;
 
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -36,18 +36,18 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    * @param clusterId 16 bytes
    * @param stream blinded name
    * @param kind the entry's kind
-   * @param part which of the entry's payloads
+   * @param type which of the entry's payloads
    * @param request blinded request ID
    * @param ordinal index of the command in its proposal
    */
-  public record Context(byte[] clusterId, int tenant, Blinded stream, EntryKind kind, Part part, Blinded request,
+  public record Context(byte[] clusterId, int tenant, Blinded stream, EntryKind kind, PayloadType type, Blinded request,
       int ordinal) {
 
     private byte[] aad(int keyEpoch) {
       ByteBuffer out = ByteBuffer.allocate(Labels.PAYLOAD.length() + 2 + 16 + 4 + 16 + 2 + 1 + 4 + 16 + 2);
       out.put(Labels.PAYLOAD.bytes()).putShort((short) 1).put(clusterId).putInt(tenant);
       stream.write(out);
-      out.putShort((short) kind.code()).put((byte) part.code()).putInt(keyEpoch);
+      out.putShort((short) kind.code()).put((byte) type.code()).putInt(keyEpoch);
       request.write(out);
       return out.putShort((short) ordinal).array();
     }
@@ -60,16 +60,16 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
 
   static Payload encrypt(Crypto.Gcm cipher, int keyEpoch, Context context, byte[] content) {
     byte[] plaintext = plaintext(content);
-    byte[] commitment = commitment(context.part, plaintext, content.length);
+    byte[] commitment = commitment(context.type, plaintext, content.length);
     byte[] encrypted = cipher.encrypt(context.aad(keyEpoch), plaintext);
     Crypto.wipe(plaintext);
     return new Payload(plaintext.length, commitment, stored(AES_256_GCM, keyEpoch, encrypted));
   }
 
   /** Builds an unencrypted payload with a fresh salt, for content that is already encrypted or not sensitive. */
-  public static Payload clear(Part part, byte[] content) {
+  public static Payload clear(PayloadType type, byte[] content) {
     byte[] plaintext = plaintext(content);
-    return new Payload(plaintext.length, commitment(part, plaintext, content.length),
+    return new Payload(plaintext.length, commitment(type, plaintext, content.length),
         stored(CLEAR, CLEAR_EPOCH, plaintext));
   }
 
@@ -84,7 +84,7 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   }
 
   /** Whether the stored bytes are long enough for their declared suite and size. */
-  public static boolean wellFormed(byte[] stored, int size) {
+  public static boolean isWellFormed(byte[] stored, int size) {
     if (stored.length < STORED_PREFIX) {
       return false;
     }
@@ -98,10 +98,10 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   /**
    * Decrypts a payload and checks it against its commitment.
    *
-   * @throws UnopenableException if key, context, bytes and commitment do not match
+   * @throws DecryptionException if key, context, bytes and commitment do not match
    */
   public static byte[] decrypt(SecretBytes key, Context context, byte[] commitment, byte[] stored)
-      throws UnopenableException {
+      throws DecryptionException {
     return openSalted(key, context, commitment, stored).content();
   }
 
@@ -115,11 +115,11 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
 
   /** As {@link #decrypt}, with the salt. */
   public static Opened openSalted(SecretBytes key, Context context, byte[] commitment, byte[] stored)
-      throws UnopenableException {
+      throws DecryptionException {
     requireEncrypted(stored);
     byte[] plaintext = Crypto.decrypt(key, context.aad(epoch(stored)), stored, STORED_PREFIX);
     try {
-      byte[] content = content(Crypto.sha256(), context.part, plaintext, 0, commitment);
+      byte[] content = content(Crypto.sha256(), context.type, plaintext, 0, commitment);
       return new Opened(Arrays.copyOf(plaintext, SALT), content);
     } finally {
       Crypto.wipe(plaintext);
@@ -128,19 +128,19 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
 
   /** As {@link #decrypt(SecretBytes, Context, byte[], byte[])}; leaves {@code digest} reset. */
   static byte[] decrypt(Crypto.Gcm cipher, MessageDigest digest, Context context, byte[] commitment, byte[] stored)
-      throws UnopenableException {
+      throws DecryptionException {
     requireEncrypted(stored);
     byte[] plaintext = cipher.decrypt(context.aad(epoch(stored)), stored, STORED_PREFIX);
     try {
-      return content(digest, context.part, plaintext, 0, commitment);
+      return content(digest, context.type, plaintext, 0, commitment);
     } finally {
       Crypto.wipe(plaintext);
     }
   }
 
-  private static void requireEncrypted(byte[] stored) throws UnopenableException {
+  private static void requireEncrypted(byte[] stored) throws DecryptionException {
     if (stored.length < STORED_PREFIX || stored[0] != AES_256_GCM) {
-      throw new UnopenableException("payload does not use cipher suite 1");
+      throw new DecryptionException("payload does not use cipher suite 1");
     }
   }
 
@@ -153,11 +153,11 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
    * @return the new stored form
    */
   public static byte[] reencrypt(SecretBytes key, SecretBytes to, int epoch, Context context, byte[] commitment,
-      byte[] stored) throws UnopenableException {
+      byte[] stored) throws DecryptionException {
     requireEncrypted(stored);
     byte[] plaintext = Crypto.decrypt(key, context.aad(epoch(stored)), stored, STORED_PREFIX);
     try {
-      Crypto.wipe(content(Crypto.sha256(), context.part, plaintext, 0, commitment));
+      Crypto.wipe(content(Crypto.sha256(), context.type, plaintext, 0, commitment));
       return stored(AES_256_GCM, epoch, Crypto.encrypt(to, context.aad(epoch), plaintext));
     } finally {
       Crypto.wipe(plaintext);
@@ -165,11 +165,11 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
   }
 
   /** The content of an unencrypted payload, checked against its commitment. */
-  public static byte[] openClear(Part part, byte[] commitment, byte[] stored) throws UnopenableException {
+  public static byte[] openClear(PayloadType type, byte[] commitment, byte[] stored) throws DecryptionException {
     if (stored.length < STORED_PREFIX || stored[0] != CLEAR) {
-      throw new UnopenableException("payload does not use cipher suite 0");
+      throw new DecryptionException("payload does not use cipher suite 0");
     }
-    return content(Crypto.sha256(), part, stored, STORED_PREFIX, commitment);
+    return content(Crypto.sha256(), type, stored, STORED_PREFIX, commitment);
   }
 
   /** The {@link #size} of a payload whose content is {@code length} bytes long. */
@@ -197,13 +197,13 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     return ByteBuffer.allocate(STORED_PREFIX + body.length).put((byte) suite).putInt(epoch).put(body).array();
   }
 
-  private static byte[] commitment(Part part, byte[] plaintext, int length) {
-    return commitment(Crypto.sha256(), part, plaintext, 0, length);
+  private static byte[] commitment(PayloadType type, byte[] plaintext, int length) {
+    return commitment(Crypto.sha256(), type, plaintext, 0, length);
   }
 
-  private static byte[] commitment(MessageDigest digest, Part part, byte[] plaintext, int offset, int length) {
+  private static byte[] commitment(MessageDigest digest, PayloadType type, byte[] plaintext, int offset, int length) {
     digest.update((byte) 2);
-    digest.update((byte) part.code());
+    digest.update((byte) type.code());
     digest.update(plaintext, offset, PREFIX + length);
     byte[] commitment = digest.digest();
     // The digest keeps the last plaintext block until it is reset.
@@ -211,17 +211,17 @@ public record Payload(int size, byte[] commitment, byte[] stored) {
     return commitment;
   }
 
-  private static byte[] content(MessageDigest digest, Part part, byte[] bytes, int offset, byte[] commitment)
-      throws UnopenableException {
+  private static byte[] content(MessageDigest digest, PayloadType type, byte[] bytes, int offset, byte[] commitment)
+      throws DecryptionException {
     if (bytes.length - offset < PREFIX) {
-      throw new UnopenableException("plaintext is shorter than salt and length");
+      throw new DecryptionException("plaintext is shorter than salt and length");
     }
     int length = ByteBuffer.wrap(bytes, offset + SALT, 4).getInt();
     if (length < 0 || length > bytes.length - offset - PREFIX) {
-      throw new UnopenableException("plaintext is shorter than its declared length");
+      throw new DecryptionException("plaintext is shorter than its declared length");
     }
-    if (!MessageDigest.isEqual(commitment, commitment(digest, part, bytes, offset, length))) {
-      throw new UnopenableException("content does not match the commitment in the header");
+    if (!MessageDigest.isEqual(commitment, commitment(digest, type, bytes, offset, length))) {
+      throw new DecryptionException("content does not match the commitment in the header");
     }
     byte[] content = new byte[length];
     System.arraycopy(bytes, offset + PREFIX, content, 0, length);

@@ -23,10 +23,10 @@ public final class PayloadCipher {
   /**
    * Decrypts a payload and checks it against its commitment.
    *
-   * @throws UnopenableException if key, context, bytes and commitment do not match
+   * @throws DecryptionException if key, context, bytes and commitment do not match
    */
   public byte[] decrypt(SecretBytes key, Payload.Context context, byte[] commitment, byte[] stored)
-      throws UnopenableException {
+      throws DecryptionException {
     return Payload.decrypt(under(key), digest, context, commitment, stored);
   }
 

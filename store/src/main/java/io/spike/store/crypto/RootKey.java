@@ -63,7 +63,7 @@ public final class RootKey implements AutoCloseable {
   }
 
   /** Unwraps a key that this root key wrapped; the caller closes it. */
-  public SecretBytes unwrap(WrappedKey wrapped) throws UnopenableException {
+  public SecretBytes unwrap(WrappedKey wrapped) throws DecryptionException {
     return wrapped.unwrap(wrapping(wrapped.type()), clusterId);
   }
 

@@ -28,23 +28,23 @@ public final class RootKeys implements AutoCloseable {
    * @param known the key of the current or the previous epoch
    * @param current the current epoch
    * @param rotationKeys the keys of the rotation's first entry
-   * @throws UnopenableException if the link cannot be unwrapped; {@code known} is then closed
+   * @throws DecryptionException if the link cannot be unwrapped; {@code known} is then closed
    */
-  public static RootKeys linked(RootKey known, int current, List<WrappedKey> rotationKeys) throws UnopenableException {
+  public static RootKeys linked(RootKey known, int current, List<WrappedKey> rotationKeys) throws DecryptionException {
     try {
       int other = known.epoch() == current ? current - 1 : current;
       RootKey opened = open(known, other, rotationKeys);
       return known.epoch() == current ? new RootKeys(known, opened) : new RootKeys(opened, known);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       known.close();
       throw e;
     }
   }
 
-  private static RootKey open(RootKey by, int epoch, List<WrappedKey> rotationKeys) throws UnopenableException {
+  private static RootKey open(RootKey by, int epoch, List<WrappedKey> rotationKeys) throws DecryptionException {
     WrappedKey link = rotationKeys.stream()
         .filter(key -> key.type() == WrappedKey.Type.ROOT && key.keyEpoch() == epoch && key.rootEpoch() == by.epoch())
-        .findFirst().orElseThrow(() -> new UnopenableException(
+        .findFirst().orElseThrow(() -> new DecryptionException(
             "no root key of epoch " + epoch + " is wrapped by the root key of epoch " + by.epoch()));
     return new RootKey(by.unwrap(link), by.clusterId(), epoch);
   }
@@ -55,19 +55,19 @@ public final class RootKeys implements AutoCloseable {
   }
 
   /** The root key of an epoch, still owned by this object; throws if the epoch is unknown. */
-  public RootKey of(int epoch) throws UnopenableException {
+  public RootKey of(int epoch) throws DecryptionException {
     if (epoch == current.epoch()) {
       return current;
     }
     RootKey old = previous;
     if (old == null || epoch != old.epoch()) {
-      throw new UnopenableException("the root key of epoch " + Integer.toUnsignedString(epoch) + " is not loaded");
+      throw new DecryptionException("the root key of epoch " + Integer.toUnsignedString(epoch) + " is not loaded");
     }
     return old;
   }
 
   /** Unwraps a key with the root key of its epoch; the caller closes it. */
-  public SecretBytes unwrap(WrappedKey wrapped) throws UnopenableException {
+  public SecretBytes unwrap(WrappedKey wrapped) throws DecryptionException {
     return of(wrapped.rootEpoch()).unwrap(wrapped);
   }
 
@@ -75,7 +75,7 @@ public final class RootKeys implements AutoCloseable {
    * The root keys after a rotation has started; the result takes ownership of this object's keys. {@code rotationKeys}
    * is as for {@link #linked}.
    */
-  public RootKeys rotated(List<WrappedKey> rotationKeys) throws UnopenableException {
+  public RootKeys rotated(List<WrappedKey> rotationKeys) throws DecryptionException {
     return new RootKeys(open(current, current.epoch() + 1, rotationKeys), current);
   }
 

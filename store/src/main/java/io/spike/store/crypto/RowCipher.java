@@ -18,7 +18,7 @@ public final class RowCipher {
     return cipher.encrypt(rowKey, content);
   }
 
-  public byte[] decrypt(byte[] rowKey, byte[] encrypted, int offset) throws UnopenableException {
+  public byte[] decrypt(byte[] rowKey, byte[] encrypted, int offset) throws DecryptionException {
     return cipher.decrypt(rowKey, encrypted, offset);
   }
 }

@@ -27,7 +27,7 @@ public final class SecretBytes implements AutoCloseable {
   SecretBytes(LockedMemory memory, byte[] source) {
     this.memory = memory;
     this.length = source.length;
-    var fresh = memory.take(source.length);
+    var fresh = memory.allocate(source.length);
     MemorySegment.copy(source, 0, fresh.slice(), ValueLayout.JAVA_BYTE, 0, source.length);
     this.lease = fresh;
   }

@@ -85,10 +85,10 @@ public final class TenantKeys implements AutoCloseable {
   }
 
   /** The key of one epoch for {@code subject}, still owned by this object; throws if it is not available. */
-  public SecretBytes payloadKey(Subject subject, int epoch) throws UnopenableException {
+  public SecretBytes payloadKey(Subject subject, int epoch) throws DecryptionException {
     EpochKeys keys = epochs.get(epoch);
     if (keys == null) {
-      throw new UnopenableException(
+      throw new DecryptionException(
           "key epoch " + Integer.toUnsignedString(epoch) + " of tenant " + tenant + " is not loaded");
     }
     return keys.of(subject);
@@ -138,7 +138,7 @@ public final class TenantKeys implements AutoCloseable {
     }
   }
 
-  public byte[] decryptPending(byte[] encrypted) throws UnopenableException {
+  public byte[] decryptPending(byte[] encrypted) throws DecryptionException {
     byte[] id = Arrays.copyOf(encrypted, PENDING_ID_BYTES);
     byte[] key = Crypto.hmac(name, Labels.JOURNAL.bytes(), id);
     try {

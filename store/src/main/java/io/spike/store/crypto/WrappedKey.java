@@ -79,7 +79,7 @@ public record WrappedKey(Type type, int tenant, int keyEpoch, int rootEpoch, byt
   }
 
   /** The key; the caller closes it. */
-  public SecretBytes unwrap(SecretBytes wrapping, byte[] clusterId) throws UnopenableException {
+  public SecretBytes unwrap(SecretBytes wrapping, byte[] clusterId) throws DecryptionException {
     byte[] plain = Crypto.decrypt(wrapping, aad(clusterId, type, tenant, keyEpoch, rootEpoch), encrypted, 0);
     try {
       return SecretBytes.copyOf(plain);

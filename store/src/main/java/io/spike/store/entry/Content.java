@@ -16,14 +16,14 @@ public enum Content {
   KEYS_IF_ANY;
 
   /**
-   * Whether the presence or absence of this payload is valid for such an entry; {@link Part#REQUEST} depends on the
+   * Whether the presence or absence of this payload is valid for such an entry; {@link PayloadType#REQUEST} depends on the
    * proposal instead.
    */
-  public boolean fits(Part part, boolean there) {
-    return switch (part) {
-      case DESCRIPTOR -> there == (this != NOTHING);
-      case VALUE -> this == VALUE_IF_ANY || there == (this == VALUE);
-      case KEYS -> this == KEYS_IF_ANY || there == (this == KEYS);
+  public boolean fits(PayloadType type, boolean present) {
+    return switch (type) {
+      case DESCRIPTOR -> present == (this != NOTHING);
+      case VALUE -> this == VALUE_IF_ANY || present == (this == VALUE);
+      case KEYS -> this == KEYS_IF_ANY || present == (this == KEYS);
       case REQUEST -> true;
     };
   }

@@ -26,12 +26,12 @@ public interface Event {
   /**
    * The change in the tenant's usage.
    *
-   * @param brought size of the entry's value, 0 for none
+   * @param addedBytes size of the entry's value, 0 for none
    * @param head the stream's stored head before the entry; null before its first entry
    * @param valueBytes returns the size of an earlier entry's value
    */
-  default Use uses(int brought, byte @Nullable [] head, LongUnaryOperator valueBytes) {
-    return Use.NONE;
+  default Usage usageChange(int addedBytes, byte @Nullable [] head, LongUnaryOperator valueBytes) {
+    return Usage.NONE;
   }
 
   /** Folds this event into the heads that it affects; must handle every event that was ever accepted. */

@@ -39,16 +39,16 @@ public interface Fold {
   void removePayloads(int tenant, long first, long last);
 
   /** Replaces a payload with its re-encryption under tenant key epoch {@code epoch}. */
-  void renew(PayloadKey payload, int epoch);
+  void replacePayload(PayloadKey payload, int epoch);
 
   /** Records that this entry permanently removed data, which must also be purged from files. */
-  void noteRemoval();
+  void recordRemoval();
 
   /** Invalidates all authorization decisions based on the tenant's permissions before this entry. */
-  void changeRights(int tenant);
+  void changePermissions(int tenant);
 
   /** Counts the usage of all tenants from scratch; later entries update it incrementally. */
-  void countUse();
+  void countUsage();
 
   /** Creates the record of tenant 0, which is created with the cluster and has no entry of its own. */
   void createSystemTenant();

@@ -28,15 +28,15 @@ import java.util.Optional;
  * @param generation generation of the stream, 0 if it has none
  * @param deletionTime when the version expires, 0 for never
  * @param scopes numbers of the scopes that contain the path; at most 255
- * @param parts in ascending order of their codes
+ * @param payloads in ascending order of their codes
  */
 public record Header(long clusterEpoch, long sequence, long previous, int tenant, EntryKind kind, Blinded stream,
     Blinded actor, Blinded request, int ordinal, int count, long logTime, long stamp, long validUntil,
     long tenantAuthorization, long systemAuthorization, int keyEpoch, int rootEpoch, long version, long generation,
-    long deletionTime, List<Integer> scopes, List<PartInfo> parts) {
+    long deletionTime, List<Integer> scopes, List<PayloadInfo> payloads) {
 
   /** The size and commitment of a payload; empty if the entry never had it. */
-  public Optional<PartInfo> part(Part part) {
-    return parts.stream().filter(info -> info.part() == part).findFirst();
+  public Optional<PayloadInfo> payload(PayloadType type) {
+    return payloads.stream().filter(info -> info.type() == type).findFirst();
   }
 }

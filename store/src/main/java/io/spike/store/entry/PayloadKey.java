@@ -3,6 +3,6 @@ package io.spike.store.entry;
 /**
  * Identifies one payload of an entry.
  *
- * @param part {@link Part#DESCRIPTOR} or {@link Part#VALUE}
+ * @param type {@link PayloadType#DESCRIPTOR} or {@link PayloadType#VALUE}
  */
-public record PayloadKey(long sequence, Part part) {}
+public record PayloadKey(long sequence, PayloadType type) {}

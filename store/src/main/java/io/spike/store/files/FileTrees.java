@@ -141,7 +141,7 @@ public final class FileTrees {
    * Completes or rolls back an interrupted exchange. Afterwards {@code directory} is the old one, the new one, or still
    * absent, and no temporary directory remains.
    */
-  public static void settle(Path directory) throws IOException {
+  public static void recoverExchange(Path directory) throws IOException {
     if (!Files.exists(directory) && Files.exists(old(directory))) {
       // Between the two renames the successor is complete. If it is missing, the disk reordered the renames and only
       // the old directory exists.

@@ -54,21 +54,21 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
         && (to == 0 || sequence <= to);
   }
 
-  boolean matches(Indexed record, TenantNames tenants) {
-    var access = record.what();
-    return isWord(operation, access.operation()) && isOutcome(access.outcome()) && isPolicy(record, tenants)
+  boolean matches(IndexedRecord record, TenantNames tenants) {
+    var access = record.access();
+    return matchesOperation(operation, access.operation()) && isOutcome(access.outcome()) && isPolicy(record, tenants)
         && (tenant == null || tenant == record.tenant() || isTarget(record, tenants))
         && (actor.isEmpty() || access.isBy(actor)) && (path.isEmpty() || path.equals(access.path()))
         && access.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
         && access.last() >= since && (until == 0 || access.last() < until) && (login == null || login.test(access.login()));
   }
 
-  private boolean isTarget(Indexed record, TenantNames tenants) {
+  private boolean isTarget(IndexedRecord record, TenantNames tenants) {
     return !record.target().isEmpty() && tenants.number(record.target()).equals(Optional.ofNullable(tenant));
   }
 
   /** Whether {@code pattern} is empty, or an operation's whole name or its first words. */
-  public static boolean isWord(String pattern, String word) {
+  public static boolean matchesOperation(String pattern, String word) {
     return pattern.isEmpty() || word.equals(pattern) || word.startsWith(pattern + " ");
   }
 
@@ -77,13 +77,13 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
       case "" -> true;
       case DONE -> code.isEmpty();
       case FAILED -> !code.isEmpty();
-      case Indexed.LOST -> code.startsWith(Indexed.LOST);
+      case IndexedRecord.LOST -> code.startsWith(IndexedRecord.LOST);
       default -> code.equals(outcome);
     };
   }
 
-  private boolean isPolicy(Indexed record, TenantNames tenants) {
-    String rule = record.what().policy();
+  private boolean isPolicy(IndexedRecord record, TenantNames tenants) {
+    String rule = record.access().policy();
     return policy.isEmpty() || isRule(rule) || (record.isByPolicy() && record.policyOwner() != SYSTEM
         && isRule(POLICY + tenants.name(record.policyOwner()).orElse("") + "/" + rule.substring(POLICY.length())));
   }

@@ -2,7 +2,7 @@ package io.spike.store.index;
 
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogState;
@@ -70,10 +70,10 @@ public final class AuditIndex implements Projection, AutoCloseable {
   public interface PolicyOwners {
 
     /** For stores in which no policy of the system tenant covers another tenant. */
-    PolicyOwners RECORDS_TENANT = () -> Indexed::tenant;
+    PolicyOwners RECORDS_TENANT = () -> IndexedRecord::tenant;
 
     /** Gives the tenant number for records of entries that are in the log already; for one thread. */
-    ToIntFunction<Indexed> resolver();
+    ToIntFunction<IndexedRecord> resolver();
   }
 
   private AuditIndex(SortedRows rows, LogStore log, Supplier<Unsealed> unsealed, PolicyOwners owners) {
@@ -136,7 +136,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   }
 
   @Override
-  public void take(List<? extends StoredEntry> entries) {
+  public void apply(List<? extends StoredEntry> entries) {
     Unsealed open = unsealed.get();
     if (rows.isDamaged()) {
       LOG.warn("the audit index is corrupt; rebuilding it");
@@ -198,7 +198,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private void catchUp(int tenant, EntryRecords records, Unsealed open, Names names) {
     for (long from = missed.first(tenant).orElseThrow(); from <= position; from += BATCH_SIZE) {
       IndexBatch batch = new IndexBatch(rows, names, open.tenants());
-      for (StoredEntry entry : log.withParts(from, Math.min(position, from + BATCH_SIZE - 1))) {
+      for (StoredEntry entry : log.withPayloads(from, Math.min(position, from + BATCH_SIZE - 1))) {
         if (entry.header().tenant() == tenant) {
           add(entry, records, open, batch);
           applyRemovals(entry, open, names);
@@ -220,10 +220,10 @@ public final class AuditIndex implements Projection, AutoCloseable {
       skip(header.tenant(), header.sequence(), batch);
       return;
     }
-    List<Indexed> entryRecords = new ArrayList<>();
+    List<IndexedRecord> entryRecords = new ArrayList<>();
     try {
       entryRecords.addAll(records.of(entry));
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       if (keys(open, header.tenant()).isEmpty()) {
         skip(header.tenant(), header.sequence(), batch);
         return;
@@ -239,8 +239,8 @@ public final class AuditIndex implements Projection, AutoCloseable {
     }
   }
 
-  private static Blinded request(Indexed record, Header header, TenantKeys keys) {
-    String request = record.what().request();
+  private static Blinded request(IndexedRecord record, Header header, TenantKeys keys) {
+    String request = record.access().request();
     return request.isEmpty() ? header.request() : keys.request(request);
   }
 
@@ -256,7 +256,7 @@ public final class AuditIndex implements Projection, AutoCloseable {
   private void remove(long sequence, Unsealed open, Names names) {
     Header header = log.requireEntry(sequence).header();
     Optional<TenantKeys> keys = keys(open, header.tenant());
-    List<Indexed> entryRecords = new IndexReader(rows, open, Set.of(), Set.of()).ofEntry(sequence);
+    List<IndexedRecord> entryRecords = new IndexReader(rows, open, Set.of(), Set.of()).ofEntry(sequence);
     if (keys.isPresent() && !entryRecords.isEmpty()) {
       IndexBatch deletions = new IndexBatch(rows, names, open.tenants());
       deletions.remove(entryRecords, record -> request(record, header, keys.get()));

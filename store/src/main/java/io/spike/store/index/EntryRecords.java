@@ -3,11 +3,11 @@ package io.spike.store.index;
 import io.spike.store.audit.AccessFrame;
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.log.StoredEntry;
 import io.spike.store.metadata.MetadataFields;
@@ -27,68 +27,68 @@ final class EntryRecords {
   private static final int SYSTEM = 0;
 
   private final Unsealed open;
-  private final ToIntFunction<Indexed> policyOwners;
+  private final ToIntFunction<IndexedRecord> policyOwners;
 
-  EntryRecords(Unsealed open, ToIntFunction<Indexed> policyOwners) {
+  EntryRecords(Unsealed open, ToIntFunction<IndexedRecord> policyOwners) {
     this.policyOwners = policyOwners;
     this.open = open;
   }
 
   /** A placeholder for the records of an entry that cannot be decrypted. */
-  static Indexed unreadable(Header header) {
-    return new Indexed(new Indexed.Place(header.logTime(), header.sequence(), 0), header.tenant(), "",
-        new AccessRecord("", Indexed.GAP, "entry " + header.sequence() + " cannot be decrypted", "", "", "",
-            header.logTime(), Indexed.MISSING));
+  static IndexedRecord unreadable(Header header) {
+    return new IndexedRecord(new IndexedRecord.Position(header.logTime(), header.sequence(), 0), header.tenant(), "",
+        new AccessRecord("", IndexedRecord.GAP, "entry " + header.sequence() + " cannot be decrypted", "", "", "",
+            header.logTime(), IndexedRecord.MISSING));
   }
 
   /** Empty if the entry has no actor or its records were removed. */
-  List<Indexed> of(StoredEntry stored) throws UnopenableException {
+  List<IndexedRecord> of(StoredEntry stored) throws DecryptionException {
     return decrypt(stored).stream()
         .map(record -> record.isByPolicy() ? record.withPolicyOwner(policyOwners.applyAsInt(record)) : record).toList();
   }
 
-  private List<Indexed> decrypt(StoredEntry stored) throws UnopenableException {
+  private List<IndexedRecord> decrypt(StoredEntry stored) throws DecryptionException {
     Entry entry = stored.entry();
     Subject subject = entry.header().kind().subject();
     if (subject == Subject.LOG || subject == Subject.NODE) {
       return List.of();
     }
     if (entry.event() instanceof AuditEvent.AccessRecorded event) {
-      Optional<byte[]> frame = stored.stored(Part.VALUE);
+      Optional<byte[]> frame = stored.stored(PayloadType.VALUE);
       return frame.isEmpty() ? List.of() : accessRecords(entry.header(), event, frame.get());
     }
-    Optional<byte[]> descriptor = stored.stored(Part.DESCRIPTOR);
+    Optional<byte[]> descriptor = stored.stored(PayloadType.DESCRIPTOR);
     return descriptor.isEmpty()
         ? List.of()
-        : List.of(fromDescriptor(entry.header(), entry.event(), open.opener().descriptor(entry.header(), descriptor.get())));
+        : List.of(fromDescriptor(entry.header(), entry.event(), open.decryptor().descriptor(entry.header(), descriptor.get())));
   }
 
-  private List<Indexed> accessRecords(Header header, AuditEvent.AccessRecorded event, byte[] stored)
-      throws UnopenableException {
-    AccessFrame frame = AccessFrame.decode(event.first(), open.opener().value(header, stored));
-    List<Indexed> records = new ArrayList<>(frame.records().size());
+  private List<IndexedRecord> accessRecords(Header header, AuditEvent.AccessRecorded event, byte[] stored)
+      throws DecryptionException {
+    AccessFrame frame = AccessFrame.decode(event.first(), open.decryptor().value(header, stored));
+    List<IndexedRecord> records = new ArrayList<>(frame.records().size());
     for (int i = 0; i < frame.records().size(); i++) {
       if (!frame.isFolded(i)) {
         AccessRecord record = AccessRecord.decode(frame.records().get(i));
-        records.add(new Indexed(new Indexed.Place(record.last(), header.sequence(), i), header.tenant(), event.node(),
+        records.add(new IndexedRecord(new IndexedRecord.Position(record.last(), header.sequence(), i), header.tenant(), event.node(),
             record, targetOfPath(header, record), header.tenant()));
       }
     }
     return records;
   }
 
-  private Indexed fromDescriptor(Header header, Event event, Descriptor descriptor) {
+  private IndexedRecord fromDescriptor(Header header, Event event, Descriptor descriptor) {
     AuditEvent.AccessDenied denied = event instanceof AuditEvent.AccessDenied denial ? denial : null;
     long first = denied == null ? header.logTime() : denied.first();
     long last = denied == null ? header.logTime() : denied.last();
     AccessRecord access = new AccessRecord(descriptor.getActor(),
-        denied == null ? OperationWords.of(event, descriptor.getPath()) : descriptor.getOperation(),
+        denied == null ? OperationNames.of(event, descriptor.getPath()) : descriptor.getOperation(),
         path(header, denied != null, descriptor.getPath()), descriptor.getPolicy(), descriptor.getClientAddress(),
         denied == null ? "" : descriptor.getReason(),
         first,
-        denied == null ? "" : Indexed.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
+        denied == null ? "" : IndexedRecord.DENIED, header.version(), denied == null ? 1 : denied.count(), last,
         descriptor.getPresenter(), descriptor.getLogin());
-    return new Indexed(new Indexed.Place(last, header.sequence(), 0), header.tenant(),
+    return new IndexedRecord(new IndexedRecord.Position(last, header.sequence(), 0), header.tenant(),
         denied == null ? "" : denied.node(), access, target(header, event, access), header.tenant());
   }
 

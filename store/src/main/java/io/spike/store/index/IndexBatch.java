@@ -45,32 +45,32 @@ final class IndexBatch {
    * @param keys their tenant's keys
    * @param requests returns their blinded request IDs
    */
-  void add(List<Indexed> entryRecords, TenantKeys keys, Function<Indexed, Blinded> requests) {
+  void add(List<IndexedRecord> entryRecords, TenantKeys keys, Function<IndexedRecord, Blinded> requests) {
     RowCipher cipher = ciphers.computeIfAbsent(keys, TenantKeys::rows);
-    Map<ByteBuffer, List<Indexed>> blocks = new HashMap<>();
-    Map<ByteBuffer, List<Indexed>> found = new HashMap<>();
-    for (Indexed record : entryRecords) {
-      in(RecordBlock.key(record.place()), blocks).add(record);
+    Map<ByteBuffer, List<IndexedRecord>> blocks = new HashMap<>();
+    Map<ByteBuffer, List<IndexedRecord>> found = new HashMap<>();
+    for (IndexedRecord record : entryRecords) {
+      in(RecordBlock.key(record.position()), blocks).add(record);
       for (Lane lane : lanes(record, requests.apply(record))) {
-        in(lane.key(record.place()), found).add(record);
+        in(lane.key(record.position()), found).add(record);
       }
       sum(record, totals);
     }
-    Indexed first = entryRecords.getFirst();
+    IndexedRecord first = entryRecords.getFirst();
     if (!first.node().isEmpty()) {
-      totals.merge(ByteBuffer.wrap(Totals.node(first.node())), new Totals(1, 0, first.place()), Totals::plus);
+      totals.merge(ByteBuffer.wrap(Totals.node(first.node())), new Totals(1, 0, first.position()), Totals::plus);
     }
     blocks.forEach((key, block) -> rows.add(new SortedRows.Row(key.array(),
         RecordBlock.encrypt(key.array(), block, cipher))));
     found.forEach((key, records) -> rows.add(new SortedRows.Row(key.array(), Lane.row(records))));
   }
 
-  private static List<Indexed> in(byte[] row, Map<ByteBuffer, List<Indexed>> rows) {
+  private static List<IndexedRecord> in(byte[] row, Map<ByteBuffer, List<IndexedRecord>> rows) {
     return rows.computeIfAbsent(ByteBuffer.wrap(row), _ -> new ArrayList<>(2));
   }
 
-  private void sum(Indexed record, Map<ByteBuffer, Totals> sums) {
-    AccessRecord access = record.what();
+  private void sum(IndexedRecord record, Map<ByteBuffer, Totals> sums) {
+    AccessRecord access = record.access();
     long actor = names.of(Lane.ACTOR, access.actor());
     List<byte[]> keys = new ArrayList<>();
     keys.add(Totals.seen(record.tenant(), actor));
@@ -84,22 +84,22 @@ final class IndexBatch {
     if (access.outcome().isEmpty() && record.isByPolicy()) {
       keys.add(Totals.granted(names.granted(record.policyOwner(), access.policy())));
     }
-    Totals one = new Totals(access.count(), access.time(), record.place());
+    Totals one = new Totals(access.count(), access.time(), record.position());
     keys.forEach(key -> sums.merge(ByteBuffer.wrap(key), one, Totals::plus));
   }
 
   /** The lanes that index the record, in addition to its position. */
-  private List<Lane> lanes(Indexed record, Blinded request) {
-    AccessRecord access = record.what();
+  private List<Lane> lanes(IndexedRecord record, Blinded request) {
+    AccessRecord access = record.access();
     List<Lane> lanes = new ArrayList<>();
     lanes.add(Lane.ALL);
     String tenant = record.target().isEmpty() ? tenants.name(record.tenant()).orElse("") : record.target();
     if (!tenant.isEmpty()) {
       lanes.add(Lane.ofTenant(tenant, names));
     }
-    if (access.operation().equals(Indexed.GAP)) {
+    if (access.operation().equals(IndexedRecord.GAP)) {
       lanes.add(Lane.GAPS);
-    } else if (access.operation().equals(Indexed.OVERFLOW)) {
+    } else if (access.operation().equals(IndexedRecord.OVERFLOW)) {
       lanes.addAll(Overflows.lanes(access, names));
     }
     lanes.add(new Lane(Lane.ACTOR, names.of(Lane.ACTOR, access.actor())));
@@ -115,12 +115,12 @@ final class IndexBatch {
   }
 
   /** Deletes the records of one entry and takes them out of the totals; the only change of this batch. */
-  void remove(List<Indexed> entryRecords, Function<Indexed, Blinded> requests) {
+  void remove(List<IndexedRecord> entryRecords, Function<IndexedRecord, Blinded> requests) {
     Set<ByteBuffer> deleted = new HashSet<>();
     Map<ByteBuffer, Totals> removed = new HashMap<>();
-    for (Indexed record : entryRecords) {
-      deleted.add(ByteBuffer.wrap(RecordBlock.key(record.place())));
-      lanes(record, requests.apply(record)).forEach(lane -> deleted.add(ByteBuffer.wrap(lane.key(record.place()))));
+    for (IndexedRecord record : entryRecords) {
+      deleted.add(ByteBuffer.wrap(RecordBlock.key(record.position())));
+      lanes(record, requests.apply(record)).forEach(lane -> deleted.add(ByteBuffer.wrap(lane.key(record.position()))));
       sum(record, removed);
     }
     removed.entrySet().forEach(each -> subtract(each.getKey().array(), each.getValue()));

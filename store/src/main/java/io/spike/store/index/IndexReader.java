@@ -4,7 +4,7 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.RowCipher;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.rocks.SortedRows;
 import java.nio.ByteBuffer;
@@ -62,10 +62,10 @@ public final class IndexReader {
    * @param limit maximum records to scan, matching or not
    * @return the cursor for the next call; null at the end
    */
-  public Indexed.@Nullable Place walk(AuditFilter filter, Indexed.@Nullable Place after, int limit,
-      Predicate<Indexed> visitor) {
+  public IndexedRecord.@Nullable Position scan(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
+      Predicate<IndexedRecord> visitor) {
     return filter.request().isEmpty()
-        ? walk(lane(filter), filter, after, limit, visitor)
+        ? scan(lane(filter), filter, after, limit, visitor)
         : ofRequest(filter, after, limit, visitor);
   }
 
@@ -75,10 +75,10 @@ public final class IndexReader {
   }
 
   /** Passes {@code visitor} the gap records that are not older than {@code since}, newest first. */
-  public void gaps(long since, Consumer<Indexed> visitor) {
-    Indexed.Place last = null;
+  public void gaps(long since, Consumer<IndexedRecord> visitor) {
+    IndexedRecord.Position last = null;
     do {
-      last = walk(Optional.of(Lane.GAPS), since(since), last, BATCH_SIZE, gap -> {
+      last = scan(Optional.of(Lane.GAPS), since(since), last, BATCH_SIZE, gap -> {
         visitor.accept(gap);
         return true;
       });
@@ -91,31 +91,31 @@ public final class IndexReader {
    */
   public OptionalLong overflow(AuditFilter filter) {
     return Overflows.lanes(filter, open.tenants(), names).stream()
-        .flatMap(lane -> Stream.ofNullable(walk(Optional.of(lane), since(filter.since()), null, MAX_OVERFLOWS,
+        .flatMap(lane -> Stream.ofNullable(scan(Optional.of(lane), since(filter.since()), null, MAX_OVERFLOWS,
             overflow -> !overlaps(overflow, filter))))
-        .mapToLong(Indexed.Place::time).max();
+        .mapToLong(IndexedRecord.Position::time).max();
   }
 
   /** A record that ends after {@code until} may begin before it, so the search cannot start there. */
-  private static boolean overlaps(Indexed overflow, AuditFilter filter) {
-    return (filter.until() == 0 || overflow.what().time() < filter.until())
-        && filter.matchesEntry(overflow.place().sequence(), overflow.tenant());
+  private static boolean overlaps(IndexedRecord overflow, AuditFilter filter) {
+    return (filter.until() == 0 || overflow.access().time() < filter.until())
+        && filter.matchesEntry(overflow.position().sequence(), overflow.tenant());
   }
 
   private static AuditFilter since(long since) {
     return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
   }
 
-  private Indexed.@Nullable Place walk(Optional<Lane> lane, AuditFilter filter, Indexed.@Nullable Place after, int limit,
-      Predicate<Indexed> visitor) {
-    Indexed.Place last = after;
+  private IndexedRecord.@Nullable Position scan(Optional<Lane> lane, AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
+      Predicate<IndexedRecord> visitor) {
+    IndexedRecord.Position last = after;
     for (int scanned = 0; scanned < limit;) {
       int batchSize = Math.min(BATCH_SIZE, limit - scanned);
       Chunk chunk = lane.isPresent()
           ? byTime(lane.get(), filter, last, batchSize)
           : byPosition(filter, last, batchSize);
-      for (Indexed record : records(chunk.positions)) {
-        last = record.place();
+      for (IndexedRecord record : records(chunk.positions)) {
+        last = record.position();
         if (filter.matches(record, open.tenants()) && !visitor.test(record)) {
           return last;
         }
@@ -130,34 +130,34 @@ public final class IndexReader {
   }
 
   /** Each tenant blinds a request id differently, so one lane for each is merged. */
-  private Indexed.@Nullable Place ofRequest(AuditFilter filter, Indexed.@Nullable Place after, int limit,
-      Predicate<Indexed> visitor) {
-    List<Indexed.Place> positions = new ArrayList<>();
-    Indexed.Place end = null;
+  private IndexedRecord.@Nullable Position ofRequest(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
+      Predicate<IndexedRecord> visitor) {
+    List<IndexedRecord.Position> positions = new ArrayList<>();
+    IndexedRecord.Position end = null;
     for (int tenant : filter.tenant() == null ? tenants : Set.copyOf(List.of(SYSTEM, filter.tenant()))) {
       Optional<TenantKeys> keys = open.keys().of(tenant);
       if (keys.isPresent()) {
         Chunk chunk = byTime(new Lane(Lane.REQUEST, keys.get().request(filter.request()).high()), filter, after, limit);
         positions.addAll(chunk.positions);
-        if (chunk.last != null && (end == null || Indexed.Place.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
+        if (chunk.last != null && (end == null || IndexedRecord.Position.NEWEST_FIRST.compare(chunk.last, end) < 0)) {
           end = chunk.last;
         }
       }
     }
-    positions.sort(Indexed.Place.NEWEST_FIRST);
-    for (Indexed record : records(positions)) {
-      if (end != null && Indexed.Place.NEWEST_FIRST.compare(record.place(), end) > 0) {
+    positions.sort(IndexedRecord.Position.NEWEST_FIRST);
+    for (IndexedRecord record : records(positions)) {
+      if (end != null && IndexedRecord.Position.NEWEST_FIRST.compare(record.position(), end) > 0) {
         break;
       }
       if (filter.matches(record, open.tenants()) && !visitor.test(record.ofRequest(filter.request()))) {
-        return record.place();
+        return record.position();
       }
     }
     return end;
   }
 
-  List<Indexed> ofEntry(long sequence) {
-    List<Indexed.Place> positions = new ArrayList<>();
+  List<IndexedRecord> ofEntry(long sequence) {
+    List<IndexedRecord.Position> positions = new ArrayList<>();
     byte[] prefix = RecordBlock.prefix(sequence);
     rows.scan(prefix, prefix, (key, row) -> positions.addAll(RecordBlock.positions(key, row)));
     return records(positions.reversed());
@@ -188,7 +188,7 @@ public final class IndexReader {
    * @param positions positions of the candidates
    * @param last the last position scanned; null at the end
    */
-  private record Chunk(List<Indexed.Place> positions, Indexed.@Nullable Place last) {
+  private record Chunk(List<IndexedRecord.Position> positions, IndexedRecord.@Nullable Position last) {
 
     /** {@code next} must hold at least {@code limit} records unless the scan is at its end. */
     static Chunk of(List<Scanned> next, int limit) {
@@ -199,23 +199,23 @@ public final class IndexReader {
   }
 
   /** @param candidate whether its entry may match */
-  private record Scanned(Indexed.Place position, boolean candidate) {}
+  private record Scanned(IndexedRecord.Position position, boolean candidate) {}
 
-  private Chunk byTime(Lane lane, AuditFilter filter, Indexed.@Nullable Place after, int limit) {
+  private Chunk byTime(Lane lane, AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
     List<Scanned> scanned = new ArrayList<>();
     // Several entries may have records in the same time bucket; they are sorted together.
     List<Scanned> moment = new ArrayList<>();
     long newest = after != null ? after.time() : filter.until() > 0 ? filter.until() - 1 : Long.MAX_VALUE;
     rows.scan(lane.prefix(), lane.from(newest), (key, row) -> {
-      List<Indexed.Place> positions = Lane.positions(key, row);
+      List<IndexedRecord.Position> positions = Lane.positions(key, row);
       if (!moment.isEmpty()
           && Lane.moment(moment.getFirst().position.time()) != Lane.moment(positions.getFirst().time())) {
         flushMoment(moment, scanned);
       }
       boolean candidate = filter.matchesEntry(positions.getFirst().sequence(), Lane.tenant(row));
-      for (Indexed.Place position : positions) {
+      for (IndexedRecord.Position position : positions) {
         if (position.time() <= newest && position.time() >= filter.since()
-            && (after == null || Indexed.Place.NEWEST_FIRST.compare(after, position) < 0)) {
+            && (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after, position) < 0)) {
           moment.add(new Scanned(position, candidate));
         }
       }
@@ -226,23 +226,23 @@ public final class IndexReader {
   }
 
   private static void flushMoment(List<Scanned> moment, List<Scanned> scanned) {
-    moment.sort(Comparator.comparing(Scanned::position, Indexed.Place.NEWEST_FIRST));
+    moment.sort(Comparator.comparing(Scanned::position, IndexedRecord.Position.NEWEST_FIRST));
     scanned.addAll(moment);
     moment.clear();
   }
 
-  private Chunk byPosition(AuditFilter filter, Indexed.@Nullable Place after, int limit) {
+  private Chunk byPosition(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
     List<Scanned> scanned = new ArrayList<>();
     byte[] all = {RecordBlock.TABLE};
     byte[] begin = after != null
         ? RecordBlock.key(after)
         : filter.to() > 0 ? RecordBlock.prefix(filter.to()) : all;
     rows.scan(all, begin, (key, row) -> {
-      for (Indexed.Place position : RecordBlock.positions(key, row)) {
+      for (IndexedRecord.Position position : RecordBlock.positions(key, row)) {
         if (position.sequence() < filter.from()) {
           return false;
         }
-        if (after == null || Indexed.Place.NEWEST_FIRST.compare(after.timeless(), position) < 0) {
+        if (after == null || IndexedRecord.Position.NEWEST_FIRST.compare(after.timeless(), position) < 0) {
           scanned.add(new Scanned(position, filter.matchesEntry(position.sequence(), Lane.tenant(row))));
         }
       }
@@ -252,24 +252,24 @@ public final class IndexReader {
   }
 
   /** The records that can be decrypted, in the order of {@code positions}; a tenant's keys may be gone. */
-  private List<Indexed> records(List<Indexed.Place> positions) {
+  private List<IndexedRecord> records(List<IndexedRecord.Position> positions) {
     Map<ByteBuffer, Set<Integer>> blocks = new LinkedHashMap<>();
-    for (Indexed.Place position : positions) {
+    for (IndexedRecord.Position position : positions) {
       blocks.computeIfAbsent(ByteBuffer.wrap(RecordBlock.key(position)), _ -> new HashSet<>()).add(position.ordinal());
     }
     Iterator<byte @Nullable []> stored = rows.getAll(blocks.keySet().stream().map(ByteBuffer::array).toList())
         .iterator();
-    Map<Indexed.Place, Indexed> found = new HashMap<>();
+    Map<IndexedRecord.Position, IndexedRecord> found = new HashMap<>();
     blocks.forEach((key, ordinals) -> {
       byte[] row = stored.next();
       if (row != null) {
-        decrypt(key.array(), row, ordinals::contains).forEach(record -> found.put(record.place().timeless(), record));
+        decrypt(key.array(), row, ordinals::contains).forEach(record -> found.put(record.position().timeless(), record));
       }
     });
     return positions.stream().flatMap(position -> Stream.ofNullable(found.get(position.timeless()))).toList();
   }
 
-  private List<Indexed> decrypt(byte[] key, byte[] row, IntPredicate ordinals) {
+  private List<IndexedRecord> decrypt(byte[] key, byte[] row, IntPredicate ordinals) {
     Optional<RowCipher> cipher = ciphers.computeIfAbsent(Lane.tenant(row),
         number -> open.keys().of(number).map(TenantKeys::rows));
     if (cipher.isEmpty()) {
@@ -277,37 +277,37 @@ public final class IndexReader {
     }
     try {
       return RecordBlock.decrypt(key, row, cipher.get(), ordinals);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt a row of the audit index: " + e.getMessage(), e);
     }
   }
 
   /** A page of secret uses; {@code next} is the cursor for further uses to add to these, null at the end. */
-  public record Uses(List<SummedUse> uses, Indexed.@Nullable Place next) {}
+  public record Uses(List<SummedUse> uses, IndexedRecord.@Nullable Position next) {}
 
   /**
    * Who used a path, or what an actor used, in the filter's time range; counts {@code limit} records per call, or
    * fewer if they make up {@link #MAX_USES} uses. All-time uses of a path are precomputed.
    */
-  public Uses uses(AuditFilter filter, Indexed.@Nullable Place after, int limit) {
+  public Uses uses(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
     if (after == null && !filter.path().isEmpty()) {
-      List<SummedUse> all = usesOf(filter.path()).stream().filter(use -> use.newest().place().time() >= filter.since())
+      List<SummedUse> all = usesOf(filter.path()).stream().filter(use -> use.newest().position().time() >= filter.since())
           .filter(use -> filter.until() == 0 || use.first() < filter.until()).toList();
       if (all.stream().allMatch(use -> use.first() >= filter.since()
-          && (filter.until() == 0 || use.newest().place().time() < filter.until()))) {
+          && (filter.until() == 0 || use.newest().position().time() < filter.until()))) {
         return new Uses(all, null);
       }
     }
     record Kind(String path, String actor, String presenter, boolean read, long version) {}
     Map<Kind, SummedUse> counted = new HashMap<>();
-    Indexed.Place next = walk(filter, after, limit, record -> {
+    IndexedRecord.Position next = scan(filter, after, limit, record -> {
       if (record.isUse()) {
-        AccessRecord access = record.what();
+        AccessRecord access = record.access();
         counted.merge(new Kind(access.path(), access.actor(), "", record.isRead(), access.version()),
-            new SummedUse(record, access.count(), access.time()), SummedUse::and);
+            new SummedUse(record, access.count(), access.time()), SummedUse::plus);
         if (!access.presenter().isEmpty()) {
           counted.merge(new Kind(access.path(), access.actor(), access.presenter(), record.isRead(), access.version()),
-              new SummedUse(record, access.count(), access.time(), true), SummedUse::and);
+              new SummedUse(record, access.count(), access.time(), true), SummedUse::plus);
         }
       }
       return counted.size() < MAX_USES;
@@ -329,7 +329,7 @@ public final class IndexReader {
   }
 
   /** The newest record of each identity seen in a tenant. */
-  public List<Indexed> seen(int tenant) {
+  public List<IndexedRecord> seen(int tenant) {
     return uses(Totals.seen(tenant)).stream().map(SummedUse::newest)
         .toList();
   }
@@ -347,12 +347,12 @@ public final class IndexReader {
     record Row(Totals totals, boolean presented) {}
     List<Row> found = new ArrayList<>();
     rows.scan(prefix, prefix, (key, value) -> found.add(new Row(Totals.decode(value), Totals.isPresented(key))));
-    Map<Indexed.Place, Indexed> newest = new HashMap<>();
+    Map<IndexedRecord.Position, IndexedRecord> newest = new HashMap<>();
     records(found.stream().map(row -> row.totals.newest()).toList())
-        .forEach(record -> newest.put(record.place(), record));
+        .forEach(record -> newest.put(record.position(), record));
     List<SummedUse> uses = new ArrayList<>();
     for (Row row : found) {
-      Indexed record = newest.get(row.totals.newest());
+      IndexedRecord record = newest.get(row.totals.newest());
       if (record != null) {
         uses.add(new SummedUse(record, row.totals.count(), row.totals.first(), row.presented));
       }

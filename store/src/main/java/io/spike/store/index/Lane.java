@@ -68,7 +68,7 @@ record Lane(byte table, long id) {
   }
 
   /** The key of the row for the record at this position. */
-  byte[] key(Indexed.Place position) {
+  byte[] key(IndexedRecord.Position position) {
     return ByteBuffer.allocate(1 + 8 + 8 + 8).put(table).putLong(id).putLong(~moment(position.time()))
         .putLong(~position.sequence()).array();
   }
@@ -78,10 +78,10 @@ record Lane(byte table, long id) {
   }
 
   /** The row value for these records. */
-  static byte[] row(List<Indexed> records) {
+  static byte[] row(List<IndexedRecord> records) {
     ByteBuffer out = ByteBuffer.allocate(4 + records.size() * (4 + 4)).putInt(records.getFirst().tenant());
-    for (Indexed record : records) {
-      out.putInt((int) record.place().time() & (1 << MOMENT) - 1).putInt(record.place().ordinal());
+    for (IndexedRecord record : records) {
+      out.putInt((int) record.position().time() & (1 << MOMENT) - 1).putInt(record.position().ordinal());
     }
     return out.array();
   }
@@ -91,13 +91,13 @@ record Lane(byte table, long id) {
   }
 
   /** The positions of a row's records, unordered. */
-  static List<Indexed.Place> positions(byte[] key, byte[] row) {
+  static List<IndexedRecord.Position> positions(byte[] key, byte[] row) {
     ByteBuffer in = ByteBuffer.wrap(key, 1 + 8, 8 + 8);
     long time = ~in.getLong() << MOMENT;
     long sequence = ~in.getLong();
-    List<Indexed.Place> positions = new ArrayList<>();
+    List<IndexedRecord.Position> positions = new ArrayList<>();
     for (ByteBuffer each = ByteBuffer.wrap(row, 4, row.length - 4); each.hasRemaining();) {
-      positions.add(new Indexed.Place(time | each.getInt(), sequence, each.getInt()));
+      positions.add(new IndexedRecord.Position(time | each.getInt(), sequence, each.getInt()));
     }
     return positions;
   }

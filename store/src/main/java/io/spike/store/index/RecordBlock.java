@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.spike.store.audit.AccessRecord;
 import io.spike.store.crypto.RowCipher;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,18 +32,18 @@ final class RecordBlock {
   }
 
   /** The key of the row for the record at this position. */
-  static byte[] key(Indexed.Place position) {
+  static byte[] key(IndexedRecord.Position position) {
     return ByteBuffer.allocate(1 + 8 + 4).put(TABLE).putLong(~position.sequence()).putInt(~(position.ordinal() / SLOTS))
         .array();
   }
 
   /** The positions of a row's records, last first, without their times. */
-  static List<Indexed.Place> positions(byte[] key, byte[] row) {
+  static List<IndexedRecord.Position> positions(byte[] key, byte[] row) {
     int occupied = ByteBuffer.wrap(row, 4, 2).getShort();
-    List<Indexed.Place> positions = new ArrayList<>();
+    List<IndexedRecord.Position> positions = new ArrayList<>();
     for (int i = SLOTS - 1; i >= 0; i--) {
       if ((occupied >> i & 1) != 0) {
-        positions.add(new Indexed.Place(0, sequence(key), first(key) + i));
+        positions.add(new IndexedRecord.Position(0, sequence(key), first(key) + i));
       }
     }
     return positions;
@@ -58,19 +58,19 @@ final class RecordBlock {
   }
 
   /** Encrypts the records of one row, ordered by ordinal. */
-  static byte[] encrypt(byte[] key, List<Indexed> records, RowCipher cipher) {
+  static byte[] encrypt(byte[] key, List<IndexedRecord> records, RowCipher cipher) {
     byte[] node = records.getFirst().node().getBytes(UTF_8);
     List<byte[]> contents = new ArrayList<>(records.size());
     int size = 1 + node.length;
     int occupied = 0;
-    for (Indexed record : records) {
-      byte[] what = record.what().encode();
+    for (IndexedRecord record : records) {
+      byte[] what = record.access().encode();
       byte[] target = record.target().getBytes(UTF_8);
       byte[] content = ByteBuffer.allocate(4 + 1 + target.length + 4 + what.length).putInt(record.policyOwner())
           .put((byte) target.length).put(target).putInt(what.length).put(what).array();
       contents.add(content);
       size += content.length;
-      occupied |= 1 << record.place().ordinal() % SLOTS;
+      occupied |= 1 << record.position().ordinal() % SLOTS;
     }
     ByteBuffer all = ByteBuffer.allocate(size).put((byte) node.length).put(node);
     contents.forEach(all::put);
@@ -80,13 +80,13 @@ final class RecordBlock {
   }
 
   /** Decrypts the records of a row that have the wanted ordinals. */
-  static List<Indexed> decrypt(byte[] key, byte[] row, RowCipher cipher, IntPredicate selected)
-      throws UnopenableException {
+  static List<IndexedRecord> decrypt(byte[] key, byte[] row, RowCipher cipher, IntPredicate selected)
+      throws DecryptionException {
     ByteBuffer in = ByteBuffer.wrap(cipher.decrypt(key, row, HEAD));
     String node = new String(next(in, in.get()), UTF_8);
     int tenant = ByteBuffer.wrap(row).getInt();
     int occupied = ByteBuffer.wrap(row, 4, 2).getShort();
-    List<Indexed> records = new ArrayList<>();
+    List<IndexedRecord> records = new ArrayList<>();
     for (int i = 0; i < SLOTS; i++) {
       if ((occupied >> i & 1) != 0) {
         int policyOwner = in.getInt();
@@ -95,7 +95,7 @@ final class RecordBlock {
         int ordinal = first(key) + i;
         if (selected.test(ordinal)) {
           AccessRecord what = AccessRecord.decode(content);
-          records.add(new Indexed(new Indexed.Place(what.last(), sequence(key), ordinal), tenant, node, what,
+          records.add(new IndexedRecord(new IndexedRecord.Position(what.last(), sequence(key), ordinal), tenant, node, what,
               new String(target, UTF_8), policyOwner));
         }
       }

@@ -9,25 +9,25 @@ package io.spike.store.index;
  * @param first time of the first use, nanoseconds since 1970; the last is that of {@code newest}
  * @param presented whether these are the uses of the record's presenter, with the token of its actor
  */
-public record SummedUse(Indexed newest, long count, long first, boolean presented) {
+public record SummedUse(IndexedRecord newest, long count, long first, boolean presented) {
 
-  public SummedUse(Indexed newest, long count, long first) {
+  public SummedUse(IndexedRecord newest, long count, long first) {
     this(newest, count, first, false);
   }
 
   /** SPIFFE ID of the identity that knows the values through these uses. */
   public String identity() {
-    return presented ? newest.what().presenter() : newest.what().actor();
+    return presented ? newest.access().presenter() : newest.access().actor();
   }
 
   /** SPIFFE ID of the owner of the token that {@link #identity} presented; empty if it acted as itself. */
   public String tokenOf() {
-    return presented ? newest.what().actor() : "";
+    return presented ? newest.access().actor() : "";
   }
 
   /** The sum of two uses with the same reader and version. */
-  public SummedUse and(SummedUse other) {
-    return new SummedUse(other.newest.place().time() > newest.place().time() ? other.newest : newest,
+  public SummedUse plus(SummedUse other) {
+    return new SummedUse(other.newest.position().time() > newest.position().time() ? other.newest : newest,
         count + other.count,
         Math.min(first, other.first), presented);
   }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * @param first time of the first, nanoseconds since 1970
  * @param newest position of the newest record
  */
-record Totals(long count, long first, Indexed.Place newest) {
+record Totals(long count, long first, IndexedRecord.Position newest) {
 
   /** Uses of secrets: {@code u8 table ‖ u64 path ‖ u64 actor ‖ u8 read ‖ ~u64 version}, then {@code u64 presenter} for a presenter's. */
   static final byte USED = 'u';
@@ -64,7 +64,7 @@ record Totals(long count, long first, Indexed.Place newest) {
 
   static Totals decode(byte[] row) {
     ByteBuffer in = ByteBuffer.wrap(row);
-    return new Totals(in.getLong(), in.getLong(), new Indexed.Place(in.getLong(), in.getLong(), in.getInt()));
+    return new Totals(in.getLong(), in.getLong(), new IndexedRecord.Position(in.getLong(), in.getLong(), in.getInt()));
   }
 
   byte[] encode() {

@@ -39,7 +39,7 @@ public sealed interface IssuerEvent extends Event {
   @Override
   default void evolve(Header header, Fold fold) {
     fold.put(new IssuerHead(header.sequence(), this instanceof IssuerWritten).encode());
-    fold.changeRights(header.tenant());
+    fold.changePermissions(header.tenant());
   }
 
   static IssuerEvent read(EntryKind kind) {

@@ -1,7 +1,7 @@
 package io.spike.store.log;
 
-import io.spike.store.entry.PartInfo;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.Usage;
 import io.spike.store.checkpoint.LogCommand;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.cluster.ClusterEvent;
@@ -12,13 +12,13 @@ import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.metadata.MetadataHead;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.proposal.Revision;
@@ -94,9 +94,9 @@ final class Applier {
     if (proposal.commands().getFirst().command() instanceof LogCommand.RecordStateRoot mutation) {
       comparison = mutation;
     }
-    Refusal notNow = readiness(control, proposal);
-    if (notNow != null) {
-      return refused(notNow);
+    Refusal notReady = readiness(control, proposal);
+    if (notReady != null) {
+      return refused(notReady);
     }
     if (control && isEncryptedUnderAnOlderKey(proposal)) {
       return refused(new Refusal.StaleEpoch());
@@ -159,26 +159,26 @@ final class Applier {
       return decision;
     }
     Subject subject = accepted.event().kind().subject();
-    int brought = command.part(Part.VALUE).map(part -> part.info().size()).orElse(0);
+    int addedBytes = command.payload(PayloadType.VALUE).map(payload -> payload.info().size()).orElse(0);
     byte[] head = inside.get(Family.HEADS, Keys.head(proposal.tenant(), subject, command.stream()));
-    Use change = accepted.event().uses(brought, head,
-        sequence -> entry(inside, sequence).part(Part.VALUE).map(PartInfo::size).orElse(0));
-    int value = subject == Subject.SECRET ? brought : 0;
-    Refusal refusal = UseLimits.refusal(0, tenant.settings(), use(inside, proposal.tenant(), 0), change, value);
+    Usage change = accepted.event().usageChange(addedBytes, head,
+        sequence -> entry(inside, sequence).payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0));
+    int value = subject == Subject.SECRET ? addedBytes : 0;
+    Refusal refusal = UsageLimits.refusal(0, tenant.settings(), usage(inside, proposal.tenant(), 0), change, value);
     for (int scope : command.scopes()) {
       byte[] limited = inside.get(Family.HEADS,
           Keys.head(proposal.tenant(), Subject.SCOPE, ScopeHead.stream(scope)));
       if (refusal == null && limited != null) {
-        refusal = UseLimits.refusal(scope, ScopeHead.decode(limited).limits(), use(inside, proposal.tenant(), scope),
+        refusal = UsageLimits.refusal(scope, ScopeHead.decode(limited).limits(), usage(inside, proposal.tenant(), scope),
             change, value);
       }
     }
     return refusal == null ? decision : Decision.refuse(refusal);
   }
 
-  private static Use use(Transaction inside, int tenant, int scope) {
-    byte[] use = inside.get(Family.HEADS, Keys.head(0, Subject.USE, Use.stream(tenant, scope)));
-    return use == null ? Use.NONE : Use.decode(use);
+  private static Usage usage(Transaction inside, int tenant, int scope) {
+    byte[] use = inside.get(Family.HEADS, Keys.head(0, Subject.USE, Usage.stream(tenant, scope)));
+    return use == null ? Usage.NONE : Usage.decode(use);
   }
 
   /** Starts the new cluster epoch of a restored log; no proposal can. {@code request} is the same on all nodes. */
@@ -255,8 +255,8 @@ final class Applier {
       return null;
     }
     Outcome.Accepted earlier = Window.outcome(record, sequence -> entry(batch, sequence));
-    byte[] then = batch.get(Family.PAYLOADS, Keys.part(earlier.sequence(), Part.REQUEST));
-    EncryptedPart now = proposal.commands().getFirst().part(Part.REQUEST).orElseThrow();
+    byte[] then = batch.get(Family.PAYLOADS, Keys.payload(earlier.sequence(), PayloadType.REQUEST));
+    EncryptedPayload now = proposal.commands().getFirst().payload(PayloadType.REQUEST).orElseThrow();
     return then != null && sameContent(then, now.stored()) ? earlier : refused(new Refusal.RequestReused());
   }
 
@@ -311,15 +311,15 @@ final class Applier {
         proposal.request(), ordinal, proposal.commands().size(), logTime, stamp, proposal.validUntil(),
         proposal.tenantAuthorization(), proposal.systemAuthorization(), command.keyEpoch(), proposal.rootEpoch(),
         accepted.version(), accepted.generation(), 0, command.scopes(),
-        command.parts().stream().map(EncryptedPart::info).toList());
+        command.payloads().stream().map(EncryptedPayload::info).toList());
     Entry entry = new Entry(header, event);
     byte[] stored = EntryCodec.encode(entry);
-    Evolver.Step step = Evolver.evolve(state, entry, stored, command.parts(), command.command().renewed(), inside,
+    Evolver.Step step = Evolver.evolve(state, entry, stored, command.payloads(), command.command().reencryptedPayloads(), inside,
         window);
     step.changes().forEach(inside::stage);
     inside.stage(Change.put(Family.ENTRIES, Keys.entry(sequence), stored));
     TreeFill.nodes(inside, sequence, step.leaf()).forEach(inside::stage);
     state = step.state();
-    applied.add(new Applied(entry, command.parts()));
+    applied.add(new Applied(entry, command.payloads()));
   }
 }

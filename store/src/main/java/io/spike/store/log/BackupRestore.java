@@ -53,7 +53,7 @@ final class BackupRestore {
   /** Whether the batch begins a restore or arrives during one. */
   boolean handles(Batch batch) {
     return state.get().cluster() == null
-        && (isInProgress() || batch.getProposalsList().stream().anyMatch(each -> LogPart.decode(each).isPresent()));
+        && (isInProgress() || batch.getProposalsList().stream().anyMatch(each -> LogChunk.decode(each).isPresent()));
   }
 
   /** Accepts the batch's backup chunks and refuses its other proposals; returns one outcome for each. */
@@ -71,11 +71,11 @@ final class BackupRestore {
 
   private Optional<Refusal> accept(ByteString proposal, Completion completion) throws IOException {
     RestoreProgress progress = RestoreProgress.of(rows.get(Family.META, Keys.RESTORE_PROGRESS));
-    Optional<LogPart> decoded = state.get().cluster() == null ? LogPart.decode(proposal) : Optional.empty();
+    Optional<LogChunk> decoded = state.get().cluster() == null ? LogChunk.decode(proposal) : Optional.empty();
     if (decoded.isEmpty()) {
       return Optional.of(new Refusal.NotReady());
     }
-    LogPart chunk = decoded.get();
+    LogChunk chunk = decoded.get();
     if (RestoreProgress.isAccepted(progress, chunk)) {
       return Optional.empty();
     }
@@ -86,7 +86,7 @@ final class BackupRestore {
     return chunk.isLast() ? complete(progress, chunk, completion) : store(progress, chunk);
   }
 
-  private Optional<Refusal> store(@Nullable RestoreProgress progress, LogPart chunk) throws IOException {
+  private Optional<Refusal> store(@Nullable RestoreProgress progress, LogChunk chunk) throws IOException {
     Transaction changes = new Transaction(rows::get);
     if (!RestoreProgress.stage(progress, chunk, changes)) {
       return Optional.of(new Refusal.Malformed());
@@ -95,7 +95,7 @@ final class BackupRestore {
     return Optional.empty();
   }
 
-  private Optional<Refusal> complete(@Nullable RestoreProgress progress, LogPart last, Completion completion)
+  private Optional<Refusal> complete(@Nullable RestoreProgress progress, LogChunk last, Completion completion)
       throws IOException {
     LogState restored;
     try {

@@ -46,7 +46,7 @@ public final class ChunkVerifier {
    * @throws DamagedException if it does not follow the previous one or contradicts the checkpoint; the message is one
    *     clause
    */
-  public void accept(LogPart chunk) throws DamagedException {
+  public void accept(LogChunk chunk) throws DamagedException {
     if (state != null || chunk.number() != chunks || backup != null && !Arrays.equals(backup, chunk.backup())) {
       throw damaged("chunk " + chunk.number() + " is out of order");
     }

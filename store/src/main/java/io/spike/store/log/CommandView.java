@@ -2,11 +2,11 @@ package io.spike.store.log;
 
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.Payload;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.Subject;
 import io.spike.store.merkle.MerkleTree;
@@ -46,7 +46,7 @@ record CommandView(LogState state, Transaction inside, Proposal proposal, Encryp
 
   @Override
   public List<WrappedKey> keys() {
-    return command.part(Part.KEYS).map(part -> keys(part.info().commitment(), part.stored())).orElse(List.of());
+    return command.payload(PayloadType.KEYS).map(part -> keys(part.info().commitment(), part.stored())).orElse(List.of());
   }
 
   @Override
@@ -76,19 +76,19 @@ record CommandView(LogState state, Transaction inside, Proposal proposal, Encryp
 
   @Override
   public Optional<byte[]> payload(PayloadKey payload) {
-    return Optional.ofNullable(inside.get(Family.PAYLOADS, Keys.part(payload.sequence(), payload.part())));
+    return Optional.ofNullable(inside.get(Family.PAYLOADS, Keys.payload(payload.sequence(), payload.type())));
   }
 
   @Override
   public Optional<List<WrappedKey>> keys(long entry) {
-    return Optional.ofNullable(inside.get(Family.KEYS, Keys.part(entry, Part.KEYS))).map(
-        stored -> keys(entry(entry).orElseThrow().header().part(Part.KEYS).orElseThrow().commitment(), stored));
+    return Optional.ofNullable(inside.get(Family.KEYS, Keys.payload(entry, PayloadType.KEYS))).map(
+        stored -> keys(entry(entry).orElseThrow().header().payload(PayloadType.KEYS).orElseThrow().commitment(), stored));
   }
 
   private static List<WrappedKey> keys(byte[] commitment, byte[] stored) {
     try {
-      return WrappedKey.decode(Payload.openClear(Part.KEYS, commitment, stored));
-    } catch (UnopenableException e) {
+      return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, commitment, stored));
+    } catch (DecryptionException e) {
       throw new IllegalStateException("wrapped keys cannot be read: " + e.getMessage(), e);
     }
   }

@@ -113,7 +113,7 @@ public final class EventLogReplay {
         Header header = EntryCodec.decode(stored).header();
         byte[] request = Keys.request(header.tenant(), header.actor(), header.request());
         if (!header.kind().control() && header.ordinal() == 0
-            && !row.take(Keys.age(header.logTime(), header.sequence()), request)) {
+            && !row.visit(Keys.age(header.logTime(), header.sequence()), request)) {
           return;
         }
       }

@@ -1,7 +1,7 @@
 package io.spike.store.log;
 
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.codec.EntryCodec;
 import io.spike.store.crypto.Payload;
@@ -9,12 +9,12 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Fold;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.Subject;
 import io.spike.store.merkle.TreeHash;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.rocks.Change;
 import io.spike.store.rocks.Family;
 import io.spike.store.tenant.Tenant;
@@ -72,14 +72,14 @@ final class Evolver implements Fold {
    * @param view reads the heads as they were before the entry
    * @param window returns, and then skips, the records that expire with this entry
    */
-  static Step evolve(LogState before, Entry entry, byte[] bytes, List<EncryptedPart> stored,
+  static Step evolve(LogState before, Entry entry, byte[] bytes, List<EncryptedPayload> stored,
       List<byte[]> replacements, Transaction view, Window window) {
     return new Evolver(before, entry, replacements, view).step(bytes, stored, window);
   }
 
-  private Step step(byte[] bytes, List<EncryptedPart> stored, Window window) {
+  private Step step(byte[] bytes, List<EncryptedPayload> stored, Window window) {
     long sequence = header.sequence();
-    for (PartInfo info : header.parts()) {
+    for (PayloadInfo info : header.payloads()) {
       changes.add(payloadChange(info, stored));
     }
     updateUsage();
@@ -92,7 +92,7 @@ final class Evolver implements Fold {
     for (Window.Expired expired : window.take(header.logTime())) {
       changes.add(Change.delete(Family.REQUESTS, expired.requestKey()));
       changes.add(Change.delete(Family.REQUESTS, expired.ageKey()));
-      changes.add(Change.delete(Family.PAYLOADS, Keys.part(expired.sequence(), Part.REQUEST)));
+      changes.add(Change.delete(Family.PAYLOADS, Keys.payload(expired.sequence(), PayloadType.REQUEST)));
     }
     byte[] leaf = TreeHash.leaf(bytes);
     byte[] root = StateRoot.next(state.root(), leaf, changes);
@@ -106,31 +106,31 @@ final class Evolver implements Fold {
     if (cluster == null || cluster.featureLevel() < FeatureLevel.USE) {
       return;
     }
-    Use change = entry.event().uses(valueBytes(header), head(), sequence -> valueBytes(entry(sequence)));
-    if (change.equals(Use.NONE)) {
+    Usage change = entry.event().usageChange(valueBytes(header), head(), sequence -> valueBytes(entry(sequence)));
+    if (change.equals(Usage.NONE)) {
       return;
     }
-    byte[] before = head(Subject.USE, Use.stream(header.tenant()));
-    put(Subject.USE, Use.stream(header.tenant()),
-        (before == null ? Use.NONE : Use.decode(before)).plus(change).encode());
+    byte[] before = head(Subject.USE, Usage.stream(header.tenant()));
+    put(Subject.USE, Usage.stream(header.tenant()),
+        (before == null ? Usage.NONE : Usage.decode(before)).plus(change).encode());
     for (int scope : header.scopes()) {
-      Blinded stream = Use.stream(header.tenant(), scope);
+      Blinded stream = Usage.stream(header.tenant(), scope);
       byte[] inside = head(Subject.USE, stream);
       // Ignore a scope number that the tenant never assigned.
       if (inside != null) {
-        put(Subject.USE, stream, Use.decode(inside).plus(change).encode());
+        put(Subject.USE, stream, Usage.decode(inside).plus(change).encode());
       }
     }
   }
 
   private static int valueBytes(Header header) {
-    return header.part(Part.VALUE).map(PartInfo::size).orElse(0);
+    return header.payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0);
   }
 
   @Override
-  public void countUse() {
+  public void countUsage() {
     UsageCount.of(view, sequence -> valueBytes(entry(sequence)))
-        .forEach((tenant, use) -> put(Subject.USE, Use.stream(tenant), use.encode()));
+        .forEach((tenant, use) -> put(Subject.USE, Usage.stream(tenant), use.encode()));
   }
 
   /** Every put adds a new row, and every delete removes an existing one. */
@@ -144,22 +144,22 @@ final class Evolver implements Fold {
     return added;
   }
 
-  private Change payloadChange(PartInfo info, List<EncryptedPart> stored) {
+  private Change payloadChange(PayloadInfo info, List<EncryptedPayload> stored) {
     byte[] payload = REMOVED;
-    for (EncryptedPart encrypted : stored) {
-      payload = encrypted.info().part() == info.part() ? encrypted.stored() : payload;
+    for (EncryptedPayload encrypted : stored) {
+      payload = encrypted.info().type() == info.type() ? encrypted.stored() : payload;
     }
-    byte[] counted = counted(epoch(info.part()), info);
-    Family family = info.part() == Part.KEYS ? Family.KEYS : Family.PAYLOADS;
-    return Change.put(family, Keys.part(header.sequence(), info.part()), payload, counted);
+    byte[] counted = counted(epoch(info.type()), info);
+    Family family = info.type() == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS;
+    return Change.put(family, Keys.payload(header.sequence(), info.type()), payload, counted);
   }
 
-  private static byte[] counted(int epoch, PartInfo info) {
-    return ByteBuffer.allocate(4 + PartInfo.COMMITMENT).putInt(epoch).put(info.commitment()).array();
+  private static byte[] counted(int epoch, PayloadInfo info) {
+    return ByteBuffer.allocate(4 + PayloadInfo.COMMITMENT).putInt(epoch).put(info.commitment()).array();
   }
 
   /** The key epoch that a payload was first stored under, which the payload itself also records while it exists. */
-  private int epoch(Part type) {
+  private int epoch(PayloadType type) {
     return switch (type) {
       case DESCRIPTOR, VALUE -> header.keyEpoch();
       case KEYS, REQUEST -> Payload.CLEAR_EPOCH;
@@ -215,17 +215,17 @@ final class Evolver implements Fold {
 
   @Override
   public void removeValue(long target) {
-    changes.add(Change.delete(Family.PAYLOADS, Keys.part(target, Part.VALUE)));
+    changes.add(Change.delete(Family.PAYLOADS, Keys.payload(target, PayloadType.VALUE)));
   }
 
   @Override
   public void removeDescriptor(long target) {
-    changes.add(Change.delete(Family.PAYLOADS, Keys.part(target, Part.DESCRIPTOR)));
+    changes.add(Change.delete(Family.PAYLOADS, Keys.payload(target, PayloadType.DESCRIPTOR)));
   }
 
   @Override
   public void removeKeys(long target) {
-    changes.add(Change.delete(Family.KEYS, Keys.part(target, Part.KEYS)));
+    changes.add(Change.delete(Family.KEYS, Keys.payload(target, PayloadType.KEYS)));
   }
 
   @Override
@@ -233,9 +233,9 @@ final class Evolver implements Fold {
     for (long sequence = first; sequence <= last; sequence++) {
       Header of = entry(sequence);
       if (of.tenant() == tenant) {
-        for (PartInfo info : of.parts()) {
-          if (info.part() != Part.KEYS) {
-            changes.add(Change.delete(Family.PAYLOADS, Keys.part(sequence, info.part())));
+        for (PayloadInfo info : of.payloads()) {
+          if (info.type() != PayloadType.KEYS) {
+            changes.add(Change.delete(Family.PAYLOADS, Keys.payload(sequence, info.type())));
           }
         }
       }
@@ -243,21 +243,21 @@ final class Evolver implements Fold {
   }
 
   @Override
-  public void renew(PayloadKey payload, int epoch) {
-    PartInfo info = entry(payload.sequence()).part(payload.part()).orElseThrow();
+  public void replacePayload(PayloadKey payload, int epoch) {
+    PayloadInfo info = entry(payload.sequence()).payload(payload.type()).orElseThrow();
     byte[] stored = replacements.hasNext() ? replacements.next() : REMOVED;
-    changes.add(Change.put(Family.PAYLOADS, Keys.part(payload.sequence(), payload.part()), stored,
+    changes.add(Change.put(Family.PAYLOADS, Keys.payload(payload.sequence(), payload.type()), stored,
         counted(epoch, info)));
   }
 
   @Override
-  public void noteRemoval() {
+  public void recordRemoval() {
     put(Subject.CLUSTER, Blinded.NONE,
         state.initialized().withRemoved(header.sequence()).encode());
   }
 
   @Override
-  public void changeRights(int number) {
+  public void changePermissions(int number) {
     Tenant tenant = state.tenants().get(number);
     if (tenant == null) {
       throw new IllegalStateException("entry " + header.sequence() + " belongs to a tenant that does not exist");

@@ -1,7 +1,7 @@
 package io.spike.store.log;
 
 import io.spike.store.entry.Blinded;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import java.nio.ByteBuffer;
 
@@ -38,7 +38,7 @@ final class Keys {
     return node[8];
   }
 
-  static byte[] part(long sequence, Part type) {
+  static byte[] payload(long sequence, PayloadType type) {
     return ByteBuffer.allocate(9).putLong(sequence).put((byte) type.code()).array();
   }
 

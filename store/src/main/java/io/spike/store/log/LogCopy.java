@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A point-in-time copy of a log, to be split into {@link LogPart} chunks. Like the log, it holds only ciphertext and
+ * A point-in-time copy of a log, to be split into {@link LogChunk} chunks. Like the log, it holds only ciphertext and
  * blinded names. Not thread-safe.
  */
 public final class LogCopy implements AutoCloseable {
@@ -45,7 +45,7 @@ public final class LogCopy implements AutoCloseable {
   /** Receives the chunks in order. */
   @FunctionalInterface
   public interface Sink {
-    void accept(LogPart chunk) throws IOException;
+    void accept(LogChunk chunk) throws IOException;
   }
 
   private LogCopy(LogState state, Rows rows, AutoCloseable held) {
@@ -91,7 +91,7 @@ public final class LogCopy implements AutoCloseable {
         switch (family) {
           case HEADS, REQUESTS -> past.scan(family, new byte[0], from, row);
           default -> log.rows.scan(family, new byte[0], from,
-              (key, value) -> ByteBuffer.wrap(key).getLong() <= last && row.take(key, value));
+              (key, value) -> ByteBuffer.wrap(key).getLong() <= last && row.visit(key, value));
         }
       }, past);
     } catch (IOException | RuntimeException e) {
@@ -116,12 +116,12 @@ public final class LogCopy implements AutoCloseable {
     for (Family family : FAMILIES) {
       byte[] from = {};
       for (List<Change> batch = nextRows(family, from); !batch.isEmpty(); batch = nextRows(family, from)) {
-        sink.accept(new LogPart(backup, number++, batch, new byte[0]));
+        sink.accept(new LogChunk(backup, number++, batch, new byte[0]));
         byte[] last = batch.getLast().key();
         from = Arrays.copyOf(last, last.length + 1);
       }
     }
-    sink.accept(new LogPart(backup, number, List.of(), state.encode()));
+    sink.accept(new LogChunk(backup, number, List.of(), state.encode()));
   }
 
   private List<Change> nextRows(Family family, byte[] from) {

@@ -1,6 +1,6 @@
 package io.spike.store.log;
 
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.checkpoint.StateRootHead;
 import io.spike.store.audit.AccessHead;
 import io.spike.store.audit.RetentionHead;
@@ -14,7 +14,7 @@ import io.spike.store.codec.EntryCodec;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.merkle.MerkleTree;
@@ -83,21 +83,21 @@ public abstract class LogReads {
   }
 
   /** The entries from {@code first} to {@code last}, which must exist, in order; payloads are read lazily. */
-  public List<StoredEntry> withParts(long first, long last) {
+  public List<StoredEntry> withPayloads(long first, long last) {
     return stored(first, last).stream().<StoredEntry>map(bytes -> new WithPayloads(this, EntryCodec.decode(bytes)))
         .toList();
   }
 
   private record WithPayloads(LogReads log, Entry entry) implements StoredEntry {
     @Override
-    public Optional<byte[]> stored(Part type) {
+    public Optional<byte[]> stored(PayloadType type) {
       return log.payload(header().sequence(), type);
     }
   }
 
   /** One stored payload; empty if it was removed or never existed. */
-  public Optional<byte[]> payload(long sequence, Part type) {
-    return Optional.ofNullable(rows.get(type == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, type)));
+  public Optional<byte[]> payload(long sequence, PayloadType type) {
+    return Optional.ofNullable(rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.payload(sequence, type)));
   }
 
   /** The Merkle tree over all entries of {@link #state()}; entry n is leaf n - 1. Usable while the log grows. */
@@ -112,8 +112,8 @@ public abstract class LogReads {
   }
 
   /** Whether a payload is still stored. */
-  public boolean holds(long sequence, Part type) {
-    return rows.has(type == Part.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.part(sequence, type));
+  public boolean hasPayload(long sequence, PayloadType type) {
+    return rows.has(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.payload(sequence, type));
   }
 
   public Optional<Secret> secret(int tenant, Blinded stream) {
@@ -137,29 +137,29 @@ public abstract class LogReads {
           if (entry == null) {
             throw new IllegalStateException("entry " + sequence + " is missing from the log");
           }
-          each.visit(EntryCodec.header(entry), payloads.get(Keys.part(sequence, Part.DESCRIPTOR)));
+          each.visit(EntryCodec.header(entry), payloads.get(Keys.payload(sequence, PayloadType.DESCRIPTOR)));
         }
       }
       return true;
     });
   }
 
-  /** Number of partitions into which {@link #named} splits a tenant's secrets. */
-  public static final int SHARES = 4;
+  /** Number of partitions into which {@link #forEachFirstEntry} splits a tenant's secrets. */
+  public static final int PARTITIONS = 4;
 
   /**
    * Scans the heads in one partition of a tenant's secrets; partitions are about equal in size.
    *
-   * @param partition from 0, below {@link #SHARES}
+   * @param partition from 0, below {@link #PARTITIONS}
    * @param each receives {@link Secret#named}
    */
-  public void named(int tenant, int partition, LongConsumer each) {
+  public void forEachFirstEntry(int tenant, int partition, LongConsumer each) {
     byte[] prefix = Keys.heads(tenant, Subject.SECRET);
     byte[] from = Arrays.copyOf(prefix, prefix.length + 1);
     // Blinded names are evenly spread.
-    from[prefix.length] = (byte) (partition * 256 / SHARES);
+    from[prefix.length] = (byte) (partition * 256 / PARTITIONS);
     rows.scan(Family.HEADS, prefix, from, (key, value) -> {
-      boolean inside = Byte.toUnsignedInt(key[prefix.length]) * SHARES / 256 == partition;
+      boolean inside = Byte.toUnsignedInt(key[prefix.length]) * PARTITIONS / 256 == partition;
       if (inside) {
         each.accept(Secret.named(value));
       }
@@ -168,7 +168,7 @@ public abstract class LogReads {
   }
 
   /** The stored head of a metadata record by its blinded name; empty if it was never written. */
-  public Optional<byte[]> note(int tenant, Blinded stream) {
+  public Optional<byte[]> metadataHead(int tenant, Blinded stream) {
     return Optional.ofNullable(rows.get(Family.HEADS, Keys.head(tenant, Subject.NOTE, stream)));
   }
 
@@ -195,21 +195,21 @@ public abstract class LogReads {
     return heads;
   }
 
-  /** Whether a secret has a version with a value, deleted or not: then {@link #use} counts it. */
+  /** Whether a secret has a version with a value, deleted or not: then {@link #usage} counts it. */
   public boolean hasValue(int tenant, Blinded stream) {
     return secret(tenant, stream).filter(secret -> secret.versions().stream().anyMatch(Secret.Version::hasValue))
         .isPresent();
   }
 
   /** A tenant's usage; zero until the log reaches the feature level that tracks usage. */
-  public Use use(int tenant) {
-    return use(tenant, 0);
+  public Usage usage(int tenant) {
+    return usage(tenant, 0);
   }
 
   /** A scope's usage; complete once its existing secrets have been counted. */
-  public Use use(int tenant, int scope) {
-    byte[] head = rows.get(Family.HEADS, Keys.head(0, Subject.USE, Use.stream(tenant, scope)));
-    return head == null ? Use.NONE : Use.decode(head);
+  public Usage usage(int tenant, int scope) {
+    byte[] head = rows.get(Family.HEADS, Keys.head(0, Subject.USE, Usage.stream(tenant, scope)));
+    return head == null ? Usage.NONE : Usage.decode(head);
   }
 
   /** The head of a scope by its number; empty if the tenant has no such scope. */

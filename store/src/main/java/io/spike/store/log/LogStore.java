@@ -98,7 +98,7 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   private static LogStore open(Path directory, int newest, DiskWatch watch) throws IOException {
-    FileTrees.settle(directory);
+    FileTrees.recoverExchange(directory);
     LogStore store = new LogStore(directory, newest, watch);
     try {
       store.openDatabase();
@@ -172,7 +172,7 @@ public final class LogStore extends LogReads implements Replica {
    * Sets the listener for comparison points, which runs on the apply thread and must not block. Call before this
    * process applies its first entry.
    */
-  public void compareWith(Consumer<ComparisonPoint> next) {
+  public void setComparisonListener(Consumer<ComparisonPoint> next) {
     comparisonListener = next;
   }
 
@@ -352,7 +352,7 @@ public final class LogStore extends LogReads implements Replica {
    * Rewrites the files that hold payloads and wrapped keys, to purge removed ones. Takes seconds per gigabyte and
    * blocks only a replacement of the whole state.
    */
-  public void dropRemoved() throws IOException {
+  public void purgeRemoved() throws IOException {
     rows.dropRemoved();
   }
 
@@ -386,7 +386,7 @@ public final class LogStore extends LogReads implements Replica {
 
   @Override
   public synchronized void replaceWith(Path checkpoint) throws IOException {
-    FileTrees.settle(directory);
+    FileTrees.recoverExchange(directory);
     FileTrees.copy(checkpoint, FileTrees.successor(directory), LogStore::isImmutable);
     watch.at(DiskStep.SUCCESSOR_READY);
     rows.withWriteLock(() -> {
@@ -410,7 +410,7 @@ public final class LogStore extends LogReads implements Replica {
   }
 
   /** Runs {@code work} with apply paused, so that a follower that has caught up misses no entry. */
-  public synchronized <T> T standingStill(Supplier<T> work) {
+  public synchronized <T> T withApplyPaused(Supplier<T> work) {
     return work.get();
   }
 

@@ -73,9 +73,9 @@ final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
     return new Prefetch(one, records, read(Family.HEADS, heads, many));
   }
 
-  private static Map<ByteBuffer, byte @Nullable []> read(Family family, List<byte[]> wanted,
+  private static Map<ByteBuffer, byte @Nullable []> read(Family family, List<byte[]> requested,
       BiFunction<Family, List<byte[]>, List<byte @Nullable []>> many) {
-    List<byte[]> sorted = new ArrayList<>(wanted);
+    List<byte[]> sorted = new ArrayList<>(requested);
     sorted.sort(Arrays::compareUnsigned);
     List<byte[]> keys = new ArrayList<>(sorted.size());
     for (byte[] key : sorted) {

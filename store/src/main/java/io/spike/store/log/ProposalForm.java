@@ -2,15 +2,15 @@ package io.spike.store.log;
 
 import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.crypto.Payload;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Content;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import java.util.Optional;
 
 /** Structural validation of a proposal before it is decided, independent of the state. Needs no key. */
@@ -41,7 +41,7 @@ final class ProposalForm {
       EncryptedCommand command = proposal.commands().get(ordinal);
       if (command.command().kind().since() > level || !wellFormed(command, control, ordinal)
           || level >= FeatureLevel.OWN_KEYS
-              && !command.command().losesNothing(ordinal == proposal.commands().size() - 1)) {
+              && !command.command().isSafe(ordinal == proposal.commands().size() - 1)) {
         return false;
       }
     }
@@ -53,29 +53,29 @@ final class ProposalForm {
     Content content = command.kind().content();
     return command.kind().control() == control
         && command.onlyStream().orElse(encrypted.stream()).equals(encrypted.stream())
-        && content.fits(Part.DESCRIPTOR, encrypted.part(Part.DESCRIPTOR).isPresent())
-        && content.fits(Part.VALUE, encrypted.part(Part.VALUE).isPresent())
-        && content.fits(Part.KEYS, encrypted.part(Part.KEYS).isPresent())
-        && encrypted.part(Part.REQUEST).isPresent() == (!control && ordinal == 0)
-        && encrypted.parts().stream().allMatch(part -> wellFormed(encrypted, part));
+        && content.fits(PayloadType.DESCRIPTOR, encrypted.payload(PayloadType.DESCRIPTOR).isPresent())
+        && content.fits(PayloadType.VALUE, encrypted.payload(PayloadType.VALUE).isPresent())
+        && content.fits(PayloadType.KEYS, encrypted.payload(PayloadType.KEYS).isPresent())
+        && encrypted.payload(PayloadType.REQUEST).isPresent() == (!control && ordinal == 0)
+        && encrypted.payloads().stream().allMatch(payload -> wellFormed(encrypted, payload));
   }
 
-  private static boolean wellFormed(EncryptedCommand command, EncryptedPart part) {
-    return switch (part.info().part()) {
-      case DESCRIPTOR, VALUE -> Payload.suite(part.stored()) == Payload.AES_256_GCM
-          && Payload.epoch(part.stored()) == command.keyEpoch();
-      case KEYS -> clearContent(part).filter(WrappedKey::isList).isPresent();
-      case REQUEST -> clearContent(part).isPresent();
+  private static boolean wellFormed(EncryptedCommand command, EncryptedPayload payload) {
+    return switch (payload.info().type()) {
+      case DESCRIPTOR, VALUE -> Payload.suite(payload.stored()) == Payload.AES_256_GCM
+          && Payload.epoch(payload.stored()) == command.keyEpoch();
+      case KEYS -> clearContent(payload).filter(WrappedKey::isList).isPresent();
+      case REQUEST -> clearContent(payload).isPresent();
     };
   }
 
-  private static Optional<byte[]> clearContent(EncryptedPart part) {
+  private static Optional<byte[]> clearContent(EncryptedPayload payload) {
     try {
-      if (Payload.epoch(part.stored()) != Payload.CLEAR_EPOCH) {
+      if (Payload.epoch(payload.stored()) != Payload.CLEAR_EPOCH) {
         return Optional.empty();
       }
-      return Optional.of(Payload.openClear(part.info().part(), part.info().commitment(), part.stored()));
-    } catch (UnopenableException _) {
+      return Optional.of(Payload.openClear(payload.info().type(), payload.info().commitment(), payload.stored()));
+    } catch (DecryptionException _) {
       return Optional.empty();
     }
   }

@@ -23,7 +23,7 @@ record RestoreProgress(byte[] backup, long next, long entries) {
 
   /** The row in {@code meta}: 32 bytes, u64 next, u64 entries. */
   private byte[] encode() {
-    return ByteBuffer.allocate(LogPart.ID + 2 * Long.BYTES).put(backup).putLong(next).putLong(entries).array();
+    return ByteBuffer.allocate(LogChunk.ID + 2 * Long.BYTES).put(backup).putLong(next).putLong(entries).array();
   }
 
   /** Decodes the row; null if no restore has begun. */
@@ -32,18 +32,18 @@ record RestoreProgress(byte[] backup, long next, long entries) {
       return null;
     }
     ByteBuffer in = ByteBuffer.wrap(row);
-    byte[] backup = new byte[LogPart.ID];
+    byte[] backup = new byte[LogChunk.ID];
     in.get(backup);
     return new RestoreProgress(backup, in.getLong(), in.getLong());
   }
 
   /** Whether this chunk was already accepted. */
-  static boolean isAccepted(@Nullable RestoreProgress progress, LogPart chunk) {
+  static boolean isAccepted(@Nullable RestoreProgress progress, LogChunk chunk) {
     return progress != null && Arrays.equals(progress.backup, chunk.backup()) && chunk.number() < progress.next;
   }
 
   /** Why the chunk is rejected; empty if it is the expected one. */
-  static Optional<Refusal> refusal(@Nullable RestoreProgress progress, LogPart chunk) {
+  static Optional<Refusal> refusal(@Nullable RestoreProgress progress, LogChunk chunk) {
     if (progress == null) {
       return chunk.number() == 0 ? Optional.empty() : Optional.of(new Refusal.NothingNew());
     }
@@ -58,7 +58,7 @@ record RestoreProgress(byte[] backup, long next, long entries) {
    *
    * @return false if its entries do not continue the previous ones; {@code changes} must then be discarded
    */
-  static boolean stage(@Nullable RestoreProgress progress, LogPart chunk, Transaction changes) {
+  static boolean stage(@Nullable RestoreProgress progress, LogChunk chunk, Transaction changes) {
     long entries = progress == null ? 0 : progress.entries;
     for (Change row : chunk.rows()) {
       if (row.family() == Family.META || row.family() == Family.MERKLE) {
@@ -80,7 +80,7 @@ record RestoreProgress(byte[] backup, long next, long entries) {
   }
 
   /** The request ID of the entry that completes the restore; the same on all nodes. */
-  static Blinded request(LogPart last) {
+  static Blinded request(LogChunk last) {
     return Blinded.of(Arrays.copyOf(last.backup(), Blinded.BYTES));
   }
 }

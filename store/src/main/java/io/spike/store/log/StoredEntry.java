@@ -2,7 +2,7 @@ package io.spike.store.log;
 
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import java.util.Optional;
 
 /** An entry with its stored payloads: the input to all projections. */
@@ -12,7 +12,7 @@ public interface StoredEntry {
   Entry entry();
 
   /** One stored payload; empty if the entry never had it or it was removed. */
-  Optional<byte[]> stored(Part type);
+  Optional<byte[]> stored(PayloadType type);
 
   default Header header() {
     return entry().header();

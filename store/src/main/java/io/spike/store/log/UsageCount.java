@@ -1,7 +1,7 @@
 package io.spike.store.log;
 
 import io.spike.store.entry.Subject;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.policy.Policy;
 import io.spike.store.secret.Secret;
 import java.nio.ByteBuffer;
@@ -16,7 +16,7 @@ import java.util.function.LongUnaryOperator;
  */
 final class UsageCount {
 
-  private final Map<Integer, Use> found = new TreeMap<>();
+  private final Map<Integer, Usage> found = new TreeMap<>();
   private final LongUnaryOperator valueBytes;
   private int tenant;
   private long[] values = new long[1024];
@@ -31,7 +31,7 @@ final class UsageCount {
    *
    * @param valueBytes returns the size of an entry's value
    */
-  static Map<Integer, Use> of(Transaction rows, LongUnaryOperator valueBytes) {
+  static Map<Integer, Usage> of(Transaction rows, LongUnaryOperator valueBytes) {
     UsageCount use = new UsageCount(valueBytes);
     rows.heads(use::count);
     use.finishTenant();
@@ -50,9 +50,9 @@ final class UsageCount {
       Secret secret = Secret.decode(head);
       int before = count;
       secret.versions().stream().filter(Secret.Version::hasValue).forEach(version -> add(version.sequence()));
-      add(new Use(count > before ? 1 : 0, count - before, 0, 0));
+      add(new Usage(count > before ? 1 : 0, count - before, 0, 0));
     } else if (subject == Subject.POLICY.code() && Policy.decode(head).isActive()) {
-      add(new Use(0, 0, 0, 1));
+      add(new Usage(0, 0, 0, 1));
     }
   }
 
@@ -68,13 +68,13 @@ final class UsageCount {
     for (int i = 0; i < count; i++) {
       bytes += valueBytes.applyAsLong(values[i]);
     }
-    add(new Use(0, 0, bytes, 0));
+    add(new Usage(0, 0, bytes, 0));
     count = 0;
   }
 
-  private void add(Use more) {
-    if (!more.equals(Use.NONE)) {
-      found.merge(tenant, more, Use::plus);
+  private void add(Usage more) {
+    if (!more.equals(Usage.NONE)) {
+      found.merge(tenant, more, Usage::plus);
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.spike.store.log;
 
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
+import io.spike.store.entry.Usage;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.rocks.Family;
@@ -20,22 +20,22 @@ public final class UsagePreview {
    * The change by each command, each decided on the current state. Empty if apply would return another outcome: the
    * proposal repeats an accepted request, or is rejected.
    */
-  public static Optional<List<Use>> of(LogStore log, Proposal proposal) {
-    return log.standingStill(() -> {
+  public static Optional<List<Usage>> of(LogStore log, Proposal proposal) {
+    return log.withApplyPaused(() -> {
       Transaction rows = new Transaction(log.rows::get);
       if (rows.get(Family.REQUESTS, Keys.request(proposal.tenant(), proposal.actor(), proposal.request())) != null) {
         return Optional.empty();
       }
       LogState state = log.state();
-      List<Use> changes = new ArrayList<>();
+      List<Usage> changes = new ArrayList<>();
       for (Proposal.EncryptedCommand command : proposal.commands()) {
         CommandView view = new CommandView(state, rows, proposal, command, state.logTime() + 1, FeatureLevel.NEWEST);
         if (!(command.command().decide(view) instanceof Decision.Accepted accepted)) {
           return Optional.empty();
         }
-        changes.add(accepted.event().uses(command.part(Part.VALUE).map(payload -> payload.info().size()).orElse(0),
+        changes.add(accepted.event().usageChange(command.payload(PayloadType.VALUE).map(payload -> payload.info().size()).orElse(0),
             view.head(),
-            sequence -> log.requireEntry(sequence).header().part(Part.VALUE).map(PartInfo::size).orElse(0)));
+            sequence -> log.requireEntry(sequence).header().payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0)));
       }
       return Optional.of(changes);
     });

@@ -107,22 +107,22 @@ public final class MerkleTree {
    * @param leaves indexes, from 0
    * @throws IllegalArgumentException if a leaf is not below {@code size}, which must be at least 1
    */
-  public List<byte[]> beside(SortedSet<Long> leaves, long size) {
+  public List<byte[]> multiProof(SortedSet<Long> leaves, long size) {
     if (size < 1 || !leaves.isEmpty() && (leaves.first() < 0 || leaves.last() >= size)) {
       throw new IllegalArgumentException("not all leaves are in a tree of size " + size);
     }
     List<byte[]> hashes = new ArrayList<>();
-    beside(leaves, 0, size, hashes);
+    multiProof(leaves, 0, size, hashes);
     return hashes;
   }
 
-  private void beside(SortedSet<Long> leaves, long begin, long end, List<byte[]> hashes) {
+  private void multiProof(SortedSet<Long> leaves, long begin, long end, List<byte[]> hashes) {
     if (leaves.isEmpty()) {
       hashes.add(hash(begin, end));
     } else if (end - begin > 1) {
       long middle = begin + split(end - begin);
-      beside(leaves.headSet(middle), begin, middle, hashes);
-      beside(leaves.tailSet(middle), middle, end, hashes);
+      multiProof(leaves.headSet(middle), begin, middle, hashes);
+      multiProof(leaves.tailSet(middle), middle, end, hashes);
     }
   }
 

@@ -18,7 +18,7 @@ public sealed interface MetadataCommand extends Command {
    *
    * @param expected sequence of the entry with the text that the proposer saw, 0 for none; a mismatch is rejected
    */
-  record WriteNote(long expected) implements MetadataCommand {
+  record WriteMetadata(long expected) implements MetadataCommand {
 
     @Override
     public EntryKind kind() {
@@ -26,7 +26,7 @@ public sealed interface MetadataCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return new RequestFingerprint(kind(), List.of(), OptionalLong.empty());
     }
 
@@ -40,13 +40,13 @@ public sealed interface MetadataCommand extends Command {
       byte[] head = log.head();
       long last = head == null ? 0 : MetadataHead.decode(head);
       return last == expected
-          ? Decision.accept(new MetadataEvent.NoteWritten())
+          ? Decision.accept(new MetadataEvent.MetadataWritten())
           : Decision.refuse(new Refusal.VersionConflict(last));
     }
   }
 
   static MetadataCommand read(io.spike.store.proto.Command in) {
     require(in.hasWriteNote());
-    return new WriteNote(in.getWriteNote().getExpected());
+    return new WriteMetadata(in.getWriteNote().getExpected());
   }
 }

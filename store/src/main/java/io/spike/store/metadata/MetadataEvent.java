@@ -9,7 +9,7 @@ import io.spike.store.entry.Header;
 public sealed interface MetadataEvent extends Event {
 
   /** A metadata record was written. Its encrypted text replaces the previous one. */
-  record NoteWritten() implements MetadataEvent {
+  record MetadataWritten() implements MetadataEvent {
 
     @Override
     public EntryKind kind() {
@@ -36,6 +36,6 @@ public sealed interface MetadataEvent extends Event {
     if (kind != EntryKind.NOTE_WRITTEN) {
       throw new IllegalArgumentException("kind " + kind + " is not a metadata event");
     }
-    return new NoteWritten();
+    return new MetadataWritten();
   }
 }

@@ -2,7 +2,7 @@ package io.spike.store.metadata;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.api.SecretAttributes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proto.SecretTerms;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -73,11 +73,11 @@ public final class MetadataFields {
     return message.getRemoved();
   }
 
-  public static MetadataFields decode(byte[] content) throws UnopenableException {
+  public static MetadataFields decode(byte[] content) throws DecryptionException {
     try {
       return new MetadataFields(SecretTerms.parseFrom(content));
     } catch (InvalidProtocolBufferException | IllegalArgumentException | DateTimeException | ArithmeticException e) {
-      throw new UnopenableException("the record is not secret metadata: " + e.getMessage());
+      throw new DecryptionException("the record is not secret metadata: " + e.getMessage());
     }
   }
 

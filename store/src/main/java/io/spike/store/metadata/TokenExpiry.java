@@ -1,7 +1,7 @@
 package io.spike.store.metadata;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 
 /**
  * Overrides the expiry stated in a token.
@@ -22,11 +22,11 @@ public record TokenExpiry(long until) {
     return io.spike.store.proto.TokenTerm.newBuilder().setUntil(until).build().toByteArray();
   }
 
-  public static TokenExpiry decode(byte[] content) throws UnopenableException {
+  public static TokenExpiry decode(byte[] content) throws DecryptionException {
     try {
       return new TokenExpiry(io.spike.store.proto.TokenTerm.parseFrom(content).getUntil());
     } catch (InvalidProtocolBufferException e) {
-      throw new UnopenableException("malformed token metadata: " + e.getMessage());
+      throw new DecryptionException("malformed token metadata: " + e.getMessage());
     }
   }
 }

@@ -5,19 +5,19 @@ import io.spike.store.audit.AuditEvent;
 /**
  * Controls of an exported tenant that are not stored among its settings.
  *
- * @param answerDays retention of access records, 0 for unlimited
+ * @param accessDays retention of access records, 0 for unlimited
  * @param denialDays retention of denial records, 0 for unlimited
  * @param keyHeld whether the tenant holds its own key
  */
-public record MovedControls(int answerDays, int denialDays, boolean keyHeld) {
+public record MovedControls(int accessDays, int denialDays, boolean keyHeld) {
 
   /** The defaults, also used for exports from earlier releases. */
   public static final MovedControls NONE = new MovedControls(0, 0, false);
 
   /** Throws {@link IllegalArgumentException} for a retention that the log would refuse. */
   public MovedControls {
-    if (Math.min(answerDays, denialDays) < 0
-        || Math.max(answerDays, denialDays) > AuditEvent.RetentionChanged.MAX_DAYS) {
+    if (Math.min(accessDays, denialDays) < 0
+        || Math.max(accessDays, denialDays) > AuditEvent.RetentionChanged.MAX_DAYS) {
       throw new IllegalArgumentException("its audit retention is out of range");
     }
   }

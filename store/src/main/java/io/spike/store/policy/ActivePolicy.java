@@ -98,7 +98,7 @@ public final class ActivePolicy {
    * @param full the SPIKE path
    * @param inner the path relative to the policy's tenant
    */
-  boolean isAbout(String caller, String full, String inner) {
+  boolean matches(String caller, String full, String inner) {
     String matched = text.form() == PatternForm.FULL ? full : inner;
     return spiffeId.matches(caller) && path.matches(matched) && (!ReservedPaths.contains(full)
         || reserved.contains(full));
@@ -140,12 +140,12 @@ public final class ActivePolicy {
   /**
    * Whether its path pattern matches a secret path (full or tenant-relative, according to its form) or a reserved path.
    */
-  public boolean isAboutPath(String matched) {
+  public boolean matchesPath(String matched) {
     return path.matches(matched);
   }
 
   /** Whether its SPIFFE ID pattern matches {@code caller}. */
-  public boolean isAboutCaller(String caller) {
+  public boolean matchesCaller(String caller) {
     return spiffeId.matches(caller);
   }
 

@@ -10,9 +10,9 @@ import java.util.Optional;
  * Explains why policies allow or deny a request.
  *
  * @param allowing the allowing policy, the same one that the decision names
- * @param near if none allows it, the policies that miss by one condition, closest first; at most {@link #MAX_NEAR_MISSES}
+ * @param nearMisses if none allows it, the policies that miss by one condition, closest first; at most {@link #MAX_NEAR_MISSES}
  */
-public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
+public record Explanation(Optional<ActivePolicy> allowing, List<NearMiss> nearMisses) {
 
   public static final int MAX_NEAR_MISSES = 20;
 
@@ -40,7 +40,7 @@ public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
   }
 
   /** A policy that would allow the request except for one condition. */
-  public record Near(ActivePolicy policy, Missing missing) {}
+  public record NearMiss(ActivePolicy policy, Missing missing) {}
 
   /**
    * Explains a request against these sets; earlier sets take precedence.
@@ -49,15 +49,15 @@ public record Explanation(Optional<ActivePolicy> allowing, List<Near> near) {
    * @param path SPIKE path
    */
   public static Explanation of(Collection<PolicySet> sets, String caller, String path, Permission permission) {
-    List<Near> near = new ArrayList<>();
+    List<NearMiss> nearMisses = new ArrayList<>();
     for (PolicySet set : sets) {
       Optional<ActivePolicy> allowing = set.allowing(caller, path, permission);
       if (allowing.isPresent()) {
         return new Explanation(allowing, List.of());
       }
-      near.addAll(set.nearMisses(caller, path, permission));
+      nearMisses.addAll(set.nearMisses(caller, path, permission));
     }
     return new Explanation(Optional.empty(),
-        near.stream().sorted(Comparator.comparing(Near::missing)).limit(MAX_NEAR_MISSES).toList());
+        nearMisses.stream().sorted(Comparator.comparing(NearMiss::missing)).limit(MAX_NEAR_MISSES).toList());
   }
 }

@@ -43,7 +43,7 @@ public sealed interface PolicyCommand extends Command {
   }
 
   @Override
-  default RequestFingerprint asked() {
+  default RequestFingerprint fingerprint() {
     return new RequestFingerprint(kind(), List.of(), expectedVersion());
   }
 

@@ -2,7 +2,7 @@ package io.spike.store.policy;
 
 import org.jspecify.annotations.Nullable;
 import java.util.function.LongUnaryOperator;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fold;
@@ -46,17 +46,17 @@ public sealed interface PolicyEvent extends Event {
   }
 
   @Override
-  default Use uses(int addedBytes, byte @Nullable [] head, LongUnaryOperator valueBytes) {
+  default Usage usageChange(int addedBytes, byte @Nullable [] head, LongUnaryOperator valueBytes) {
     boolean before = head != null && Policy.decode(head).isActive();
     boolean after = this instanceof PolicyWritten;
-    return new Use(0, 0, 0, (after ? 1 : 0) - (before ? 1 : 0));
+    return new Usage(0, 0, 0, (after ? 1 : 0) - (before ? 1 : 0));
   }
 
   @Override
   default void evolve(Header header, Fold fold) {
     byte[] head = fold.head();
     fold.put((Policy.evolve(head == null ? null : Policy.decode(head), header, this)).encode());
-    fold.changeRights(header.tenant());
+    fold.changePermissions(header.tenant());
   }
 
   static PolicyEvent read(EntryKind kind, ByteBuffer in) {

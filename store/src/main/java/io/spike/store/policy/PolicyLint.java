@@ -99,8 +99,8 @@ public final class PolicyLint {
   }
 
   private static boolean isForOldCipherPaths(ActivePolicy policy) {
-    return policy.text().pathPattern().contains("cipher") && !policy.isAboutPath(ReservedPaths.CIPHER)
-        && (policy.isAboutPath("spike/system/cipher/encrypt") || policy.isAboutPath("spike/system/cipher/decrypt"));
+    return policy.text().pathPattern().contains("cipher") && !policy.matchesPath(ReservedPaths.CIPHER)
+        && (policy.matchesPath("spike/system/cipher/encrypt") || policy.matchesPath("spike/system/cipher/decrypt"));
   }
 
   /** Whether each alternative has an anchor there, or says with {@code .*} that any text is intended. */

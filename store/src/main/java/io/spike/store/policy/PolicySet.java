@@ -83,7 +83,7 @@ public final class PolicySet {
     }
     String inner = path.substring(root.length());
     for (ActivePolicy policy : index().candidates(caller, path)) {
-      if (policy.permits(permission) && policy.isAbout(caller, path, inner)) {
+      if (policy.permits(permission) && policy.matches(caller, path, inner)) {
         return Optional.of(policy);
       }
     }
@@ -117,13 +117,13 @@ public final class PolicySet {
   }
 
   /** The policies that miss by one condition, sorted by name. */
-  List<Explanation.Near> nearMisses(String caller, String path, Permission permission) {
+  List<Explanation.NearMiss> nearMisses(String caller, String path, Permission permission) {
     if (!path.startsWith(root)) {
       return List.of();
     }
     String inner = path.substring(root.length());
     return all().stream().flatMap(policy -> policy.missing(caller, path, inner, permission).stream()
-        .map(missing -> new Explanation.Near(policy, missing))).toList();
+        .map(missing -> new Explanation.NearMiss(policy, missing))).toList();
   }
 
   /**

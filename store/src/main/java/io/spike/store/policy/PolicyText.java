@@ -2,7 +2,7 @@ package io.spike.store.policy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.spike.store.cluster.FeatureLevel;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import java.util.List;
 
 /**
@@ -32,13 +32,13 @@ public record PolicyText(String spiffeIdPattern, String pathPattern, List<Permis
     return out.build().toByteArray();
   }
 
-  public static PolicyText decode(byte[] content) throws UnopenableException {
+  public static PolicyText decode(byte[] content) throws DecryptionException {
     try {
       var in = io.spike.store.proto.PolicyText.parseFrom(content);
       return new PolicyText(in.getSpiffeIdPattern(), in.getPathPattern(),
           in.getPermissionsList().stream().map(Permission::of).toList(), PatternForm.of(in.getForm()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-      throw new UnopenableException("malformed policy text: " + e.getMessage());
+      throw new DecryptionException("malformed policy text: " + e.getMessage());
     }
   }
 

@@ -8,11 +8,11 @@ import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.PayloadCipher;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.proto.Descriptor;
 import io.spike.store.proto.Value;
 import java.io.IOException;
@@ -26,97 +26,97 @@ public final class EntryDecryptor {
     this.keys = keys;
   }
 
-  public Descriptor descriptor(Header header, byte[] stored) throws UnopenableException {
-    return parsed(header, openSalted(header, Part.DESCRIPTOR, stored).content());
+  public Descriptor descriptor(Header header, byte[] stored) throws DecryptionException {
+    return parsed(header, openSalted(header, PayloadType.DESCRIPTOR, stored).content());
   }
 
   /** Decrypts a descriptor with a cipher that is reused across entries. */
-  Descriptor descriptor(Header header, byte[] stored, PayloadCipher cipher) throws UnopenableException {
-    return parsed(header, cipher.decrypt(payloadKey(header, stored), context(header, Part.DESCRIPTOR),
-        commitment(header, Part.DESCRIPTOR), stored));
+  Descriptor descriptor(Header header, byte[] stored, PayloadCipher cipher) throws DecryptionException {
+    return parsed(header, cipher.decrypt(payloadKey(header, stored), context(header, PayloadType.DESCRIPTOR),
+        commitment(header, PayloadType.DESCRIPTOR), stored));
   }
 
-  private static Descriptor parsed(Header header, byte[] content) throws UnopenableException {
+  private static Descriptor parsed(Header header, byte[] content) throws DecryptionException {
     try {
       return Descriptor.parseFrom(content);
     } catch (InvalidProtocolBufferException _) {
-      throw new UnopenableException("entry " + header.sequence() + " has a malformed descriptor");
+      throw new DecryptionException("entry " + header.sequence() + " has a malformed descriptor");
     }
   }
 
   /** Decrypts an entry's descriptor with its salt, for use in a proof. */
-  public OpenedDescriptor openedDescriptor(Header header, byte[] stored) throws UnopenableException {
-    Payload.Opened opened = openSalted(header, Part.DESCRIPTOR, stored);
+  public OpenedDescriptor openedDescriptor(Header header, byte[] stored) throws DecryptionException {
+    Payload.Opened opened = openSalted(header, PayloadType.DESCRIPTOR, stored);
     return OpenedDescriptor.of(opened, parsed(header, opened.content()));
   }
 
   /** Decrypts a policy text in committed form with its salt, for use in a proof; rejects any other value. */
-  public Payload.Opened policyText(Header header, byte[] stored) throws UnopenableException {
+  public Payload.Opened policyText(Header header, byte[] stored) throws DecryptionException {
     if (header.kind() != EntryKind.POLICY_WRITTEN) {
-      throw new UnopenableException("entry " + header.sequence() + " is not a policy entry");
+      throw new DecryptionException("entry " + header.sequence() + " is not a policy entry");
     }
-    return openSalted(header, Part.VALUE, stored);
+    return openSalted(header, PayloadType.VALUE, stored);
   }
 
   /** The name of a tenant or policy. The log identifies them only by blinded name, so the descriptor must match it. */
-  String name(Header header, byte[] storedDescriptor) throws UnopenableException {
+  String name(Header header, byte[] storedDescriptor) throws DecryptionException {
     String name = descriptor(header, storedDescriptor).getPath();
     if (!of(header).stream(header.kind().subject(), name).equals(header.stream())) {
-      throw new UnopenableException("the name in the descriptor does not match the entry's stream");
+      throw new DecryptionException("the name in the descriptor does not match the entry's stream");
     }
     return name;
   }
 
   /** Decrypts an entry's value: JSON text (null or an object). The caller wipes it; there is no other copy. */
-  public byte[] value(Header header, byte[] stored) throws UnopenableException {
-    byte[] content = openSalted(header, Part.VALUE, stored).content();
+  public byte[] value(Header header, byte[] stored) throws DecryptionException {
+    byte[] content = openSalted(header, PayloadType.VALUE, stored).content();
     try {
       // Reads within the array instead of copying out of it.
       CodedInputStream in = UnsafeByteOperations.unsafeWrap(content).newCodedInput();
       in.enableAliasing(true);
       return Value.parseFrom(in).getContent().toByteArray();
     } catch (IOException _) {
-      throw new UnopenableException("entry " + header.sequence() + " has a malformed value");
+      throw new DecryptionException("entry " + header.sequence() + " has a malformed value");
     } finally {
       Crypto.wipe(content);
     }
   }
 
   /** Re-encrypts a payload with its tenant's current key and returns the new stored form. */
-  public byte[] reencrypted(Header header, Part type, byte[] stored) throws UnopenableException {
+  public byte[] reencrypted(Header header, PayloadType type, byte[] stored) throws DecryptionException {
     TenantKeys tenant = of(header);
     var subject = header.kind().subject();
     return Payload.reencrypt(tenant.payloadKey(subject, epoch(stored)), tenant.payloadKey(subject),
         tenant.epoch(), context(header, type), commitment(header, type), stored);
   }
 
-  private Payload.Opened openSalted(Header header, Part type, byte[] stored) throws UnopenableException {
+  private Payload.Opened openSalted(Header header, PayloadType type, byte[] stored) throws DecryptionException {
     return Payload.openSalted(payloadKey(header, stored), context(header, type), commitment(header, type), stored);
   }
 
-  private SecretBytes payloadKey(Header header, byte[] stored) throws UnopenableException {
+  private SecretBytes payloadKey(Header header, byte[] stored) throws DecryptionException {
     return of(header).payloadKey(header.kind().subject(), epoch(stored));
   }
 
-  private static int epoch(byte[] stored) throws UnopenableException {
+  private static int epoch(byte[] stored) throws DecryptionException {
     if (stored.length < Payload.STORED_PREFIX) {
-      throw new UnopenableException("payload is shorter than its suite and epoch");
+      throw new DecryptionException("payload is shorter than its suite and epoch");
     }
     return Payload.epoch(stored);
   }
 
-  private TenantKeys of(Header header) throws UnopenableException {
+  private TenantKeys of(Header header) throws DecryptionException {
     return keys.of(header.tenant())
-        .orElseThrow(() -> new UnopenableException("the keys of tenant " + header.tenant() + " are not loaded"));
+        .orElseThrow(() -> new DecryptionException("the keys of tenant " + header.tenant() + " are not loaded"));
   }
 
-  private Payload.Context context(Header header, Part type) {
+  private Payload.Context context(Header header, PayloadType type) {
     return new Payload.Context(keys.root().clusterId(), header.tenant(), header.stream(), header.kind(), type,
         header.request(), header.ordinal());
   }
 
-  private static byte[] commitment(Header header, Part type) throws UnopenableException {
-    return header.part(type).map(PartInfo::commitment)
-        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no payload " + type));
+  private static byte[] commitment(Header header, PayloadType type) throws DecryptionException {
+    return header.payload(type).map(PayloadInfo::commitment)
+        .orElseThrow(() -> new DecryptionException("entry " + header.sequence() + " has no payload " + type));
   }
 }

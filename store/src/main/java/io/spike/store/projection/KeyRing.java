@@ -11,13 +11,13 @@ import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -91,18 +91,18 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** The log's private key, PKCS#8, for the caller to close. */
-  public SecretBytes logKey() throws UnopenableException {
+  public SecretBytes logKey() throws DecryptionException {
     return unwrapped(logKey, "log key");
   }
 
   /** The private key for what sealed nodes encrypted, PKCS#8; the caller closes it. */
-  public SecretBytes sealTimeKey() throws UnopenableException {
+  public SecretBytes sealTimeKey() throws DecryptionException {
     return unwrapped(sealTimeKey, "seal-time key");
   }
 
-  private SecretBytes unwrapped(@Nullable WrappedKey wrapped, String name) throws UnopenableException {
+  private SecretBytes unwrapped(@Nullable WrappedKey wrapped, String name) throws DecryptionException {
     if (wrapped == null) {
-      throw new UnopenableException("the log contains no " + name);
+      throw new DecryptionException("the log contains no " + name);
     }
     return roots.unwrap(wrapped);
   }
@@ -121,7 +121,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   void learn(LogState now) {
     for (Tenant tenant : now.tenants().values()) {
       if (tenant.isHeld()) {
-        held.put(tenant.number(), tenant.life().holders().since());
+        held.put(tenant.number(), tenant.lifecycle().holders().since());
       }
       if (tenant.isWithoutKeys()) {
         close(tenant.number());
@@ -136,17 +136,17 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   @Override
-  void learn(StoredEntry next) throws UnopenableException {
+  void learn(StoredEntry next) throws DecryptionException {
     switch (next.entry().event()) {
       case TenantEvent.TenantCreated e -> {
-        if (next.stored(Part.KEYS).isEmpty() && of(e.number()).isEmpty() && !isClosed(e.number())) {
+        if (next.stored(PayloadType.KEYS).isEmpty() && of(e.number()).isEmpty() && !isClosed(e.number())) {
           throw new IllegalStateException(
               "the keys of tenant " + e.number() + " were rewrapped while the store was being unsealed");
         }
         addMovable(next);
       }
       case ClusterEvent.RootRotationStarted _ ->
-        roots = roots.rotated(keys(next.header(), next.stored(Part.KEYS).orElseThrow()));
+        roots = roots.rotated(keys(next.header(), next.stored(PayloadType.KEYS).orElseThrow()));
       case ClusterEvent.RootRotationClosed _ -> roots = roots.closed();
       case TenantEvent.CipherKeyImported _,TenantEvent.CipherKeyRotated _,ClusterEvent.Initialized _,ClusterEvent.KeysRewrapped _,TenantEvent.TenantKeyRotated _ ->
         addMovable(next);
@@ -219,7 +219,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
             add(entry.header(), key);
           }
         }
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         skip(entry.header(), e);
       }
       return true;
@@ -228,7 +228,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
 
   /** Adds an entry's keys, unless they have since been rewrapped into a later entry. */
   private void addMovable(StoredEntry entry) {
-    entry.stored(Part.KEYS).ifPresent(keys -> add(entry.entry(), keys));
+    entry.stored(PayloadType.KEYS).ifPresent(keys -> add(entry.entry(), keys));
   }
 
   /** Unwraps the tenant keys in an entry's stored keys payload, skipping those that fail. */
@@ -239,7 +239,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
           add(entry.header(), key);
         }
       }
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       skip(entry.header(), e);
     }
   }
@@ -275,8 +275,8 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
         case SHARE_SET, ROOT -> {
         }
       }
-    } catch (UnopenableException e) {
-      skip(header, new UnopenableException("the " + key.type() + " key of epoch "
+    } catch (DecryptionException e) {
+      skip(header, new DecryptionException("the " + key.type() + " key of epoch "
           + Integer.toUnsignedString(key.keyEpoch()) + " of tenant " + Integer.toUnsignedString(key.tenant()) + ": "
           + e.getMessage()));
     }
@@ -297,35 +297,35 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
   }
 
   /** Unwraps a tenant's key; the caller closes it. */
-  public SecretBytes open(WrappedKey key) throws UnopenableException {
+  public SecretBytes open(WrappedKey key) throws DecryptionException {
     return symmetric(key);
   }
 
-  private SecretBytes opened(WrappedKey key) throws UnopenableException {
+  private SecretBytes opened(WrappedKey key) throws DecryptionException {
     SecretBytes opened = roots.unwrap(key);
     if (!key.isHeld()) {
       return opened;
     }
     try (opened) {
       return holdersKey(key.tenant())
-          .orElseThrow(() -> new UnopenableException("this node does not have the tenant-held key"))
+          .orElseThrow(() -> new DecryptionException("this node does not have the tenant-held key"))
           .unwrap(key, opened);
     }
   }
 
-  private SecretBytes symmetric(WrappedKey key) throws UnopenableException {
+  private SecretBytes symmetric(WrappedKey key) throws DecryptionException {
     SecretBytes opened = opened(key);
     if (opened.length() != Crypto.KEY) {
       opened.close();
-      throw new UnopenableException("it has " + opened.length() + " bytes instead of " + Crypto.KEY);
+      throw new DecryptionException("it has " + opened.length() + " bytes instead of " + Crypto.KEY);
     }
     return opened;
   }
 
-  private static List<WrappedKey> keys(Header header, byte[] storedKeys) throws UnopenableException {
-    PartInfo info = header.part(Part.KEYS)
-        .orElseThrow(() -> new UnopenableException("entry " + header.sequence() + " has no payload " + Part.KEYS));
-    return WrappedKey.decode(Payload.openClear(Part.KEYS, info.commitment(), storedKeys));
+  private static List<WrappedKey> keys(Header header, byte[] storedKeys) throws DecryptionException {
+    PayloadInfo info = header.payload(PayloadType.KEYS)
+        .orElseThrow(() -> new DecryptionException("entry " + header.sequence() + " has no payload " + PayloadType.KEYS));
+    return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, info.commitment(), storedKeys));
   }
 
   private CipherKeys ofCipher(WrappedKey key) {
@@ -336,7 +336,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
    * A key that is already known was only rewrapped. It is still unwrapped here, to verify it before the old copy is
    * needed.
    */
-  private void addTenantKey(WrappedKey key) throws UnopenableException {
+  private void addTenantKey(WrappedKey key) throws DecryptionException {
     try (SecretBytes opened = symmetric(key)) {
       var ofTenant = epochKeys.computeIfAbsent(key.tenant(),
           _ -> new ConcurrentSkipListMap<>(Integer::compareUnsigned));
@@ -374,7 +374,7 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
             .mapToInt(Integer::intValue).filter(epoch -> !retired.contains(new TenantEpoch(tenant, epoch))).findFirst();
   }
 
-  private void addNameKey(WrappedKey key) throws UnopenableException {
+  private void addNameKey(WrappedKey key) throws DecryptionException {
     SecretBytes opened = symmetric(key);
     if (nameKeys.putIfAbsent(key.tenant(), opened) == null) {
       publish(key.tenant());

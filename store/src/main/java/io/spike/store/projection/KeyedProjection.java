@@ -1,6 +1,6 @@
 package io.spike.store.projection;
 
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
 import io.spike.store.log.LogState;
 import io.spike.store.log.StoredEntry;
@@ -24,7 +24,7 @@ abstract class KeyedProjection implements Projection {
   abstract void learn(LogState now);
 
   /** Processes the next entry. */
-  abstract void learn(StoredEntry next) throws UnopenableException;
+  abstract void learn(StoredEntry next) throws DecryptionException;
 
   @Override
   public final long position() {
@@ -38,18 +38,18 @@ abstract class KeyedProjection implements Projection {
   }
 
   @Override
-  public void take(List<? extends StoredEntry> entries) {
+  public void apply(List<? extends StoredEntry> entries) {
     for (StoredEntry each : entries) {
       try {
         learn(each);
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         skip(each.header(), e);
       }
       position = each.header().sequence();
     }
   }
 
-  final void skip(Header header, UnopenableException cause) {
+  final void skip(Header header, DecryptionException cause) {
     skipped.add(header, String.valueOf(cause.getMessage()));
   }
 }

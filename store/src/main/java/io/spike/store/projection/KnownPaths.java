@@ -3,9 +3,9 @@ package io.spike.store.projection;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantEvent;
 import io.spike.store.crypto.PayloadCipher;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -76,9 +76,9 @@ public final class KnownPaths extends KeyedProjection {
   }
 
   @Override
-  public void take(List<? extends StoredEntry> entries) {
+  public void apply(List<? extends StoredEntry> entries) {
     try {
-      super.take(entries);
+      super.apply(entries);
     } finally {
       // It holds keys on the heap.
       cipher = new PayloadCipher();
@@ -86,7 +86,7 @@ public final class KnownPaths extends KeyedProjection {
   }
 
   @Override
-  void learn(StoredEntry next) throws UnopenableException {
+  void learn(StoredEntry next) throws DecryptionException {
     switch (next.entry().event()) {
       case TenantEvent.TenantErased e -> forget(e.tenant());
       case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) -> {
@@ -99,7 +99,7 @@ public final class KnownPaths extends KeyedProjection {
       return;
     }
     if (next.entry().event() instanceof SecretEvent.VersionArrived && next.header().previous() == 0) {
-      paths.add(path(next.header(), next.stored(Part.DESCRIPTOR).orElseThrow(), cipher));
+      paths.add(path(next.header(), next.stored(PayloadType.DESCRIPTOR).orElseThrow(), cipher));
     }
   }
 
@@ -116,12 +116,12 @@ public final class KnownPaths extends KeyedProjection {
   }
 
   /** The path of a secret, from the descriptor of its first entry. */
-  private SecretPath path(Header header, byte[] descriptor, PayloadCipher with) throws UnopenableException {
+  private SecretPath path(Header header, byte[] descriptor, PayloadCipher with) throws DecryptionException {
     String path = decryptor.descriptor(header, descriptor, with).getPath();
     String tenant = tenants.name(header.tenant())
-        .orElseThrow(() -> new UnopenableException("tenant " + header.tenant() + " has no name"));
+        .orElseThrow(() -> new DecryptionException("tenant " + header.tenant() + " has no name"));
     if (path.length() > MAX_PATH) {
-      throw new UnopenableException("its path has an invalid length of " + path.length() + " characters");
+      throw new DecryptionException("its path has an invalid length of " + path.length() + " characters");
     }
     return new SecretPath(new TenantPath(tenant, path).full(), header.sequence());
   }
@@ -162,8 +162,8 @@ public final class KnownPaths extends KeyedProjection {
 
   /** Sequences of the first entries, ascending. */
   private long[] firstEntries(List<Integer> known, long upTo) {
-    long[][] found = new long[known.size() * LogStore.SHARES][];
-    distribute(found.length, () -> partition -> found[partition] = firstEntries(known.get(partition / LogStore.SHARES), partition % LogStore.SHARES,
+    long[][] found = new long[known.size() * LogStore.PARTITIONS][];
+    distribute(found.length, () -> partition -> found[partition] = firstEntries(known.get(partition / LogStore.PARTITIONS), partition % LogStore.PARTITIONS,
         upTo));
     long[] all = new long[Arrays.stream(found).mapToInt(partition -> partition.length).sum()];
     int length = 0;
@@ -179,7 +179,7 @@ public final class KnownPaths extends KeyedProjection {
   private long[] firstEntries(int tenant, int partition, long upTo) {
     long[][] found = {new long[1024]};
     int[] count = {0};
-    log.named(tenant, partition, sequence -> {
+    log.forEachFirstEntry(tenant, partition, sequence -> {
       if (sequence <= upTo) {
         if (count[0] == found[0].length) {
           found[0] = Arrays.copyOf(found[0], 2 * count[0]);
@@ -199,7 +199,7 @@ public final class KnownPaths extends KeyedProjection {
       try {
         found[count[0]] = path(header, Objects.requireNonNull(descriptor, "a descriptor is missing"), own);
         count[0]++;
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         skip(header, e);
       }
     });

@@ -2,12 +2,12 @@ package io.spike.store.projection;
 
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.Subject;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -68,8 +68,8 @@ public final class MetadataUsage extends KeyedProjection {
   }
 
   /** What metadata of this size adds for a path. */
-  public static Use usage(long bytes, boolean hasValue) {
-    return new Use(bytes > 0 && !hasValue ? 1 : 0, 0, bytes, 0);
+  public static Usage usage(long bytes, boolean hasValue) {
+    return new Usage(bytes > 0 && !hasValue ? 1 : 0, 0, bytes, 0);
   }
 
   /**
@@ -77,13 +77,13 @@ public final class MetadataUsage extends KeyedProjection {
    *
    * @param prefix a folder inside the tenant with its trailing slash; empty for the whole tenant
    */
-  public Use below(int tenant, String prefix) {
-    return ledger(tenant).map(ledger -> ledger.below(prefix)).orElse(Use.NONE);
+  public Usage below(int tenant, String prefix) {
+    return ledger(tenant).map(ledger -> ledger.below(prefix)).orElse(Usage.NONE);
   }
 
   /** What the metadata of one path inside a tenant adds. */
-  public Use at(int tenant, String path) {
-    return ledger(tenant).map(ledger -> ledger.at(path)).orElse(Use.NONE);
+  public Usage at(int tenant, String path) {
+    return ledger(tenant).map(ledger -> ledger.at(path)).orElse(Usage.NONE);
   }
 
   /** The paths inside a tenant that begin with {@code prefix} and have or once had metadata, in order. */
@@ -133,9 +133,9 @@ public final class MetadataUsage extends KeyedProjection {
     private final Set<Blinded> stale = ConcurrentHashMap.newKeySet();
     /** Maps a secret's stream to that of its metadata record. */
     private final Map<Blinded, Blinded> metadataStreams = new ConcurrentHashMap<>();
-    private final NavigableMap<String, Use> byPath = new TreeMap<>();
+    private final NavigableMap<String, Usage> byPath = new TreeMap<>();
     /** Sums for the prefixes requested so far. */
-    private final Map<String, Use> sums = new HashMap<>();
+    private final Map<String, Usage> sums = new HashMap<>();
     private boolean loaded;
 
     Ledger(int tenant) {
@@ -154,15 +154,15 @@ public final class MetadataUsage extends KeyedProjection {
       }
     }
 
-    synchronized Use below(String prefix) {
+    synchronized Usage below(String prefix) {
       refresh();
       return sums.computeIfAbsent(prefix, _ -> byPath.tailMap(prefix).entrySet().stream()
-          .takeWhile(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue).reduce(Use.NONE, Use::plus));
+          .takeWhile(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue).reduce(Usage.NONE, Usage::plus));
     }
 
-    synchronized Use at(String path) {
+    synchronized Usage at(String path) {
       refresh();
-      return byPath.getOrDefault(path, Use.NONE);
+      return byPath.getOrDefault(path, Usage.NONE);
     }
 
     synchronized List<String> paths(String prefix) {
@@ -190,32 +190,32 @@ public final class MetadataUsage extends KeyedProjection {
     }
 
     private void count(Blinded stream) {
-      long sequence = MetadataHead.decode(log.note(tenant, stream).orElseThrow());
+      long sequence = MetadataHead.decode(log.metadataHead(tenant, stream).orElseThrow());
       Header header = log.requireEntry(sequence).header();
       try {
         Optional<String> path = MetadataFields
-            .path(decryptor.descriptor(header, payload(sequence, Part.DESCRIPTOR)).getPath());
+            .path(decryptor.descriptor(header, payload(sequence, PayloadType.DESCRIPTOR)).getPath());
         Optional<TenantKeys> own = keys.of(tenant);
         if (path.isPresent() && own.isPresent()) {
           Blinded secret = own.get().stream(Subject.SECRET, path.get());
           metadataStreams.put(secret, stream);
-          set(path.get(), usage(bytes(MetadataFields.decode(decryptor.value(header, payload(sequence, Part.VALUE)))),
+          set(path.get(), usage(bytes(MetadataFields.decode(decryptor.value(header, payload(sequence, PayloadType.VALUE)))),
               log.hasValue(tenant, secret)));
         }
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         if (!keys.isClosed(tenant) && keys.of(tenant).isPresent()) {
           skip(header, e);
         }
       }
     }
 
-    private byte[] payload(long sequence, Part type) throws UnopenableException {
-      return log.payload(sequence, type).orElseThrow(() -> new UnopenableException("the payload was removed"));
+    private byte[] payload(long sequence, PayloadType type) throws DecryptionException {
+      return log.payload(sequence, type).orElseThrow(() -> new DecryptionException("the payload was removed"));
     }
 
-    private void set(String path, Use usage) {
-      Use old = byPath.put(path, usage);
-      Use change = usage.minus(old == null ? Use.NONE : old);
+    private void set(String path, Usage usage) {
+      Usage old = byPath.put(path, usage);
+      Usage change = usage.minus(old == null ? Usage.NONE : old);
       Consumer<String> add = prefix -> sums.computeIfPresent(prefix, (_, sum) -> sum.plus(change));
       add.accept("");
       for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {

@@ -31,5 +31,5 @@ public interface Projection {
    * Processes the entries after {@link #position()}, in order. If it throws, the entries after its position are
    * delivered again. The exception is logged, so it must not name any secret.
    */
-  void take(List<? extends StoredEntry> entries);
+  void apply(List<? extends StoredEntry> entries);
 }

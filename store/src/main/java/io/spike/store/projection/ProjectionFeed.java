@@ -100,7 +100,7 @@ final class ProjectionFeed implements AutoCloseable {
       long position = projection.position();
       long newest = log.state().sequence();
       List<StoredEntry> next = position < newest
-          ? log.withParts(position + 1, Math.min(newest, position + MAX))
+          ? log.withPayloads(position + 1, Math.min(newest, position + MAX))
           : List.of();
       // Checked after reading, since the log may be replaced at any time.
       if (rebuildsRequested.get() != rebuilds || !isOfThisLog()) {
@@ -110,7 +110,7 @@ final class ProjectionFeed implements AutoCloseable {
         log.await(position + 1).thenRun(wake::release);
         wake.acquire();
       } else {
-        projection.take(next);
+        projection.apply(next);
         last = next.getLast().entry();
         advanced(projection.position());
       }

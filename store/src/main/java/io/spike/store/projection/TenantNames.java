@@ -1,8 +1,8 @@
 package io.spike.store.projection;
 
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -49,8 +49,8 @@ public final class TenantNames extends KeyedProjection {
       if (tenant.number() != SYSTEM) {
         Header header = log.requireEntry(tenant.named()).header();
         try {
-          add(tenant.number(), header, log.payload(tenant.named(), Part.DESCRIPTOR).orElseThrow());
-        } catch (UnopenableException e) {
+          add(tenant.number(), header, log.payload(tenant.named(), PayloadType.DESCRIPTOR).orElseThrow());
+        } catch (DecryptionException e) {
           skip(header, e);
         }
       }
@@ -58,13 +58,13 @@ public final class TenantNames extends KeyedProjection {
   }
 
   @Override
-  void learn(StoredEntry next) throws UnopenableException {
+  void learn(StoredEntry next) throws DecryptionException {
     if (next.entry().event() instanceof TenantEvent.TenantCreated created) {
-      add(created.number(), next.header(), next.stored(Part.DESCRIPTOR).orElseThrow());
+      add(created.number(), next.header(), next.stored(PayloadType.DESCRIPTOR).orElseThrow());
     }
   }
 
-  private void add(int number, Header header, byte[] descriptor) throws UnopenableException {
+  private void add(int number, Header header, byte[] descriptor) throws DecryptionException {
     String name = decryptor.name(header, descriptor);
     names.put(number, name);
     numbers.put(name, number);

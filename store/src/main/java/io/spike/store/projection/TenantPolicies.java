@@ -2,9 +2,9 @@ package io.spike.store.projection;
 
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantEvent;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -75,9 +75,9 @@ public final class TenantPolicies extends KeyedProjection {
   public Optional<ActivePolicy> read(long sequence, long created) {
     Header header = log.requireEntry(sequence).header();
     try {
-      return Optional.of(open(header, log.payload(sequence, Part.DESCRIPTOR).orElseThrow(),
-          log.payload(sequence, Part.VALUE).orElseThrow(), created));
-    } catch (UnopenableException e) {
+      return Optional.of(open(header, log.payload(sequence, PayloadType.DESCRIPTOR).orElseThrow(),
+          log.payload(sequence, PayloadType.VALUE).orElseThrow(), created));
+    } catch (DecryptionException e) {
       if (!keys.isClosed(header.tenant())) {
         skip(header, e);
       }
@@ -85,29 +85,29 @@ public final class TenantPolicies extends KeyedProjection {
     }
   }
 
-  private ActivePolicy open(Header header, byte[] descriptor, byte[] value, long created) throws UnopenableException {
+  private ActivePolicy open(Header header, byte[] descriptor, byte[] value, long created) throws DecryptionException {
     String name = decryptor.name(header, descriptor);
     PolicyText text = PolicyText.decode(decryptor.value(header, value));
     try {
       return new ActivePolicy(name, header.version(), header.sequence(), created, header.logTime(), text);
     } catch (IllegalArgumentException e) {
-      throw new UnopenableException(String.valueOf(e.getMessage()));
+      throw new DecryptionException(String.valueOf(e.getMessage()));
     }
   }
 
   @Override
-  void learn(StoredEntry next) throws UnopenableException {
+  void learn(StoredEntry next) throws DecryptionException {
     if (keys.isClosed(next.header().tenant())) {
       return;
     }
     switch (next.entry().event()) {
-      case PolicyEvent.PolicyWritten _ -> add(next.header(), next.stored(Part.DESCRIPTOR).orElseThrow(),
-          next.stored(Part.VALUE).orElseThrow());
+      case PolicyEvent.PolicyWritten _ -> add(next.header(), next.stored(PayloadType.DESCRIPTOR).orElseThrow(),
+          next.stored(PayloadType.VALUE).orElseThrow());
       case TenantEvent.TenantErased e -> forget(e.tenant());
       case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) -> {
         reopen(e.tenant());
       }
-      case PolicyEvent.PolicyDeleted _ -> remove(next.header(), next.stored(Part.DESCRIPTOR).orElseThrow());
+      case PolicyEvent.PolicyDeleted _ -> remove(next.header(), next.stored(PayloadType.DESCRIPTOR).orElseThrow());
       default -> {
       }
     }
@@ -127,13 +127,13 @@ public final class TenantPolicies extends KeyedProjection {
    * Activates the policy of this entry, the newest in its stream. If it cannot be decrypted, no policy of that name
    * stays active.
    */
-  private void add(Header header, byte[] descriptor, byte[] value) throws UnopenableException {
+  private void add(Header header, byte[] descriptor, byte[] value) throws DecryptionException {
     PolicySet before = of(header.tenant());
     try {
       ActivePolicy written = open(header, descriptor, value, header.logTime());
       sets.set(header.tenant(),
           before.with(before.policy(written.name()).map(old -> written.withCreated(old.created())).orElse(written)));
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       remove(header, descriptor);
       throw e;
     }
@@ -145,7 +145,7 @@ public final class TenantPolicies extends KeyedProjection {
     String name;
     try {
       name = decryptor.name(header, descriptor);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       skip(header, e);
       name = before.all().stream().map(ActivePolicy::name).filter(known -> keys.of(header.tenant())
           .filter(keys -> keys.stream(header.kind().subject(), known).equals(header.stream())).isPresent())

@@ -1,9 +1,9 @@
 package io.spike.store.projection;
 
 import io.spike.store.crypto.SealedException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.log.LogState;
 import io.spike.store.log.LogStore;
 import io.spike.store.log.StoredEntry;
@@ -31,7 +31,7 @@ public final class TenantScopes extends KeyedProjection {
   private final KeyRing keys;
   private final EntryDecryptor decryptor;
   private final Map<Integer, Known> tenants = new ConcurrentHashMap<>();
-  private final Set<Place> uncounted = ConcurrentHashMap.newKeySet();
+  private final Set<ScopeId> uncounted = ConcurrentHashMap.newKeySet();
 
   /**
    * One tenant's scopes. Immutable.
@@ -45,7 +45,7 @@ public final class TenantScopes extends KeyedProjection {
   }
 
   /** A scope. */
-  public record Place(int tenant, int scope) {}
+  public record ScopeId(int tenant, int scope) {}
 
   TenantScopes(LogStore log, KeyRing keys, EntryDecryptor decryptor, SkippedEntries skipped) {
     super(skipped);
@@ -87,13 +87,13 @@ public final class TenantScopes extends KeyedProjection {
   }
 
   /** The folder of a scope; empty for one that is not known. */
-  public Optional<String> folder(Place id) {
+  public Optional<String> folder(ScopeId id) {
     return tenants.getOrDefault(id.tenant, Known.NONE).numbers.entrySet().stream()
         .filter(each -> each.getValue() == id.scope).map(Map.Entry::getKey).findFirst();
   }
 
   /** Scopes whose usage does not yet include the secrets that predate them. */
-  public Set<Place> uncounted() {
+  public Set<ScopeId> uncounted() {
     return Set.copyOf(uncounted);
   }
 
@@ -123,11 +123,11 @@ public final class TenantScopes extends KeyedProjection {
       long named = head.get().named();
       Header header = log.requireEntry(named).header();
       try {
-        numbers.put(folder(header, log.payload(named, Part.DESCRIPTOR).orElseThrow()), scope);
+        numbers.put(folder(header, log.payload(named, PayloadType.DESCRIPTOR).orElseThrow()), scope);
         if (head.get().counted() == 0) {
-          uncounted.add(new Place(tenant, scope));
+          uncounted.add(new ScopeId(tenant, scope));
         }
-      } catch (UnopenableException e) {
+      } catch (DecryptionException e) {
         skip(header, e);
       }
       scope++;
@@ -141,15 +141,15 @@ public final class TenantScopes extends KeyedProjection {
   }
 
   @Override
-  void learn(StoredEntry next) throws UnopenableException {
+  void learn(StoredEntry next) throws DecryptionException {
     Header header = next.header();
     if (keys.isClosed(header.tenant())) {
       return;
     }
     switch (next.entry().event()) {
       case ScopeEvent.ScopeLimited e when header.previous() == 0 ->
-        add(header.tenant(), e.scope(), header, next.stored(Part.DESCRIPTOR).orElseThrow());
-      case ScopeEvent.ScopeCounted e -> uncounted.remove(new Place(header.tenant(), e.scope()));
+        add(header.tenant(), e.scope(), header, next.stored(PayloadType.DESCRIPTOR).orElseThrow());
+      case ScopeEvent.ScopeCounted e -> uncounted.remove(new ScopeId(header.tenant(), e.scope()));
       case TenantEvent.TenantCreated e -> tenants.putIfAbsent(e.number(), Known.NONE);
       case TenantEvent.TenantErased e -> forget(e.tenant());
       case TenantEvent.TenantChanged e when e.changes().values().containsKey(TenantSetting.SEALED) ->
@@ -159,18 +159,18 @@ public final class TenantScopes extends KeyedProjection {
     }
   }
 
-  private void add(int tenant, int scope, Header header, byte[] descriptor) throws UnopenableException {
+  private void add(int tenant, int scope, Header header, byte[] descriptor) throws DecryptionException {
     Known known = known(tenant);
     // A scope loaded from its head may arrive again through its entry.
     int largest = Math.max(known.largest, scope);
     tenants.put(tenant, new Known(largest, known.numbers));
     SortedMap<String, Integer> numbers = new TreeMap<>(known.numbers);
     numbers.put(folder(header, descriptor), scope);
-    uncounted.add(new Place(tenant, scope));
+    uncounted.add(new ScopeId(tenant, scope));
     tenants.put(tenant, new Known(largest, numbers));
   }
 
-  private String folder(Header header, byte[] descriptor) throws UnopenableException {
+  private String folder(Header header, byte[] descriptor) throws DecryptionException {
     return decryptor.descriptor(header, descriptor).getPath();
   }
 }

@@ -22,7 +22,7 @@ public final class Unsealed implements AutoCloseable {
   private final LogStore log;
   private final SkippedEntries skipped = new SkippedEntries();
   private final KeyRing keys;
-  private final EntryDecryptor opener;
+  private final EntryDecryptor decryptor;
   private final TenantNames tenants;
   private final TenantPolicies policies;
   private final TenantScopes scopes;
@@ -37,12 +37,12 @@ public final class Unsealed implements AutoCloseable {
   public Unsealed(LogStore log, RootKeys roots, HoldersKeys holders) {
     this.log = log;
     keys = new KeyRing(log, roots, holders, skipped);
-    opener = new EntryDecryptor(keys);
-    tenants = new TenantNames(log, opener, skipped);
-    policies = new TenantPolicies(log, keys, opener, tenants, skipped);
-    scopes = new TenantScopes(log, keys, opener, skipped);
-    secrets = new KnownPaths(log, keys, opener, tenants, skipped);
-    metadata = new MetadataUsage(log, keys, opener, skipped);
+    decryptor = new EntryDecryptor(keys);
+    tenants = new TenantNames(log, decryptor, skipped);
+    policies = new TenantPolicies(log, keys, decryptor, tenants, skipped);
+    scopes = new TenantScopes(log, keys, decryptor, skipped);
+    secrets = new KnownPaths(log, keys, decryptor, tenants, skipped);
+    metadata = new MetadataUsage(log, keys, decryptor, skipped);
     all = List.of(keys, scopes, tenants, policies, secrets, metadata);
   }
 
@@ -50,8 +50,8 @@ public final class Unsealed implements AutoCloseable {
     return keys;
   }
 
-  public EntryDecryptor opener() {
-    return opener;
+  public EntryDecryptor decryptor() {
+    return decryptor;
   }
 
   public TenantNames tenants() {
@@ -90,7 +90,7 @@ public final class Unsealed implements AutoCloseable {
 
   /** Passes the entries after {@link #position()} to all projections. */
   public void apply(List<? extends StoredEntry> entries) {
-    all.forEach(each -> each.take(entries));
+    all.forEach(each -> each.apply(entries));
   }
 
   /** Loads a tenant that is unsealed in the log, now that its keys can be unwrapped. Call with apply paused. */

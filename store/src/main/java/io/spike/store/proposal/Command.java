@@ -40,12 +40,12 @@ public interface Command {
    *
    * @param isLast whether it is the proposal's last command
    */
-  default boolean losesNothing(boolean isLast) {
+  default boolean isSafe(boolean isLast) {
     return true;
   }
 
   /** The stored payloads that replace those named by the event, in the same order. */
-  default List<byte[]> renewed() {
+  default List<byte[]> reencryptedPayloads() {
     return List.of();
   }
 
@@ -59,7 +59,7 @@ public interface Command {
   }
 
   /** The fields that a retry must share with the original request, besides path and content. */
-  default RequestFingerprint asked() {
+  default RequestFingerprint fingerprint() {
     return RequestFingerprint.of(kind(), List.of());
   }
 

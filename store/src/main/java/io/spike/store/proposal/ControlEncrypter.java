@@ -8,7 +8,7 @@ import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Content;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proto.Descriptor;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class ControlEncrypter {
   private final Descriptor.Builder descriptor;
   private Blinded stream;
   private Blinded request = randomRequest();
-  private List<WrappedKey> brought = List.of();
+  private List<WrappedKey> attachedKeys = List.of();
   private byte @Nullable [] value;
 
   /**
@@ -74,7 +74,7 @@ public final class ControlEncrypter {
 
   /** Attaches these keys; an empty list adds no payload. */
   public ControlEncrypter keys(List<WrappedKey> wrapped) {
-    brought = wrapped;
+    attachedKeys = wrapped;
     return this;
   }
 
@@ -87,16 +87,16 @@ public final class ControlEncrypter {
   /** The encrypted proposal. */
   public byte[] encrypt() {
     Envelope envelope = new Envelope(root, keys, stream, command.kind(), request, 0, new PayloadCipher());
-    List<EncryptedPart> parts = new ArrayList<>();
-    parts.add(envelope.encrypted(descriptor));
+    List<EncryptedPayload> payloads = new ArrayList<>();
+    payloads.add(envelope.encrypted(descriptor));
     if (value != null) {
-      parts.add(envelope.value(value));
+      payloads.add(envelope.value(value));
     }
-    if (command.kind().content() == Content.KEYS || !brought.isEmpty()) {
-      parts.add(Envelope.keys(brought));
+    if (command.kind().content() == Content.KEYS || !attachedKeys.isEmpty()) {
+      payloads.add(Envelope.keys(attachedKeys));
     }
     return new Proposal(keys.tenant(), keys.actor(descriptor.getActor()), request, 0, 0, 0, root.epoch(),
-        List.of(new EncryptedCommand(command, stream, keys.epoch(), List.of(), List.copyOf(parts)))).encode();
+        List.of(new EncryptedCommand(command, stream, keys.epoch(), List.of(), List.copyOf(payloads)))).encode();
   }
 
   /** The proposal for a self-contained command. It has no key, name or descriptor, so a sealed node can build it. */

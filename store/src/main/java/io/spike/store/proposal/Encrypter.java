@@ -10,7 +10,7 @@ import io.spike.store.entry.Content;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,19 +60,19 @@ public final class Encrypter {
     Blinded stream = command.onlyStream().orElseGet(
         () -> stream(keys, kind.subject(), kind.subject() == Subject.AUDIT ? caller.spiffeId() : mutation.path()));
     Envelope envelope = new Envelope(root, keys, stream, kind, request, ordinal, new PayloadCipher());
-    List<EncryptedPart> parts = new ArrayList<>();
-    parts.add(envelope.encrypted(Envelope.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
+    List<EncryptedPayload> payloads = new ArrayList<>();
+    payloads.add(envelope.encrypted(Envelope.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
         .setReason(mutation.reason())));
     if (kind.content() == Content.VALUE || kind.content() == Content.VALUE_IF_ANY && mutation.content().length > 0) {
-      parts.add(envelope.value(mutation.content()));
+      payloads.add(envelope.value(mutation.content()));
     }
     if (kind.content() == Content.KEYS) {
-      parts.add(Envelope.keys(mutation.keys(wrapping, command)));
+      payloads.add(Envelope.keys(mutation.keys(wrapping, command)));
     }
     if (ordinal == 0) {
-      parts.add(Envelope.request(Fingerprint.of(keys, request, mutation, command)));
+      payloads.add(Envelope.request(Fingerprint.of(keys, request, mutation, command)));
     }
-    return new EncryptedCommand(command, stream, keys.epoch(), scopes, List.copyOf(parts));
+    return new EncryptedCommand(command, stream, keys.epoch(), scopes, List.copyOf(payloads));
   }
 
   /** The system tenant has no name to blind: its record has the zero stream. */

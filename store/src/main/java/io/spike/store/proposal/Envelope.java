@@ -9,10 +9,10 @@ import io.spike.store.crypto.TenantKeys;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.Subject;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proto.Descriptor;
 import io.spike.store.proto.Value;
 import java.util.List;
@@ -24,7 +24,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
   private static final int JSON = 1;
   private static final int POLICY = 2;
   private static final int ACCESSES = 3;
-  private static final int NOTE = 4;
+  private static final int METADATA = 4;
   private static final int TENANT = 5;
   private static final int ISSUER = 6;
 
@@ -34,15 +34,15 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
         .setClientAddress(caller.address()).setPresenter(caller.presenter()).setLogin(caller.login());
   }
 
-  EncryptedPart encrypted(Descriptor.Builder descriptor) {
-    return encrypted(Part.DESCRIPTOR, descriptor.build().toByteArray());
+  EncryptedPayload encrypted(Descriptor.Builder descriptor) {
+    return encrypted(PayloadType.DESCRIPTOR, descriptor.build().toByteArray());
   }
 
-  EncryptedPart value(byte[] content) {
+  EncryptedPayload value(byte[] content) {
     byte[] value = Value.newBuilder().setEncoding(encoding(kind.subject()))
         .setContent(UnsafeByteOperations.unsafeWrap(content)).build().toByteArray();
     try {
-      return encrypted(Part.VALUE, value);
+      return encrypted(PayloadType.VALUE, value);
     } finally {
       Crypto.wipe(value);
     }
@@ -53,7 +53,7 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
       case SECRET -> JSON;
       case POLICY -> POLICY;
       case AUDIT -> ACCESSES;
-      case NOTE -> NOTE;
+      case NOTE -> METADATA;
       case TENANT -> TENANT;
       case ISSUER -> ISSUER;
       case CLUSTER, SCOPE, USE, LOG, NODE ->
@@ -61,22 +61,22 @@ record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, B
     };
   }
 
-  private EncryptedPart encrypted(Part part, byte[] content) {
-    Payload.Context context = new Payload.Context(root.clusterId(), keys.tenant(), stream, kind, part, request,
+  private EncryptedPayload encrypted(PayloadType type, byte[] content) {
+    Payload.Context context = new Payload.Context(root.clusterId(), keys.tenant(), stream, kind, type, request,
         ordinal);
-    return part(part, cipher.encrypt(keys.payloadKey(kind.subject()), keys.epoch(), context, content));
+    return payload(type, cipher.encrypt(keys.payloadKey(kind.subject()), keys.epoch(), context, content));
   }
 
   /** Wrapped keys, which are encrypted already. */
-  static EncryptedPart keys(List<WrappedKey> keys) {
-    return part(Part.KEYS, Payload.clear(Part.KEYS, WrappedKey.encode(keys)));
+  static EncryptedPayload keys(List<WrappedKey> keys) {
+    return payload(PayloadType.KEYS, Payload.clear(PayloadType.KEYS, WrappedKey.encode(keys)));
   }
 
-  static EncryptedPart request(byte[] fingerprint) {
-    return part(Part.REQUEST, Payload.clear(Part.REQUEST, fingerprint));
+  static EncryptedPayload request(byte[] fingerprint) {
+    return payload(PayloadType.REQUEST, Payload.clear(PayloadType.REQUEST, fingerprint));
   }
 
-  private static EncryptedPart part(Part part, Payload payload) {
-    return new EncryptedPart(new PartInfo(part, payload.size(), payload.commitment()), payload.stored());
+  private static EncryptedPayload payload(PayloadType type, Payload payload) {
+    return new EncryptedPayload(new PayloadInfo(type, payload.size(), payload.commitment()), payload.stored());
   }
 }

@@ -37,7 +37,7 @@ final class Fingerprint {
     byte[] path = mutation.path().getBytes(UTF_8);
     byte[] content = mutation.content();
     byte[] salt = mutation.salt();
-    Command.RequestFingerprint fields = command.asked();
+    Command.RequestFingerprint fields = command.fingerprint();
     ByteBuffer out = ByteBuffer
         .allocate(1 + 2 + 4 + path.length + 4 + 8 * fields.numbers().size() + 1 + 8 + 4 + content.length + salt.length);
     out.put((byte) fields.kind().subject().code()).putShort((short) fields.kind().code()).putInt(path.length).put(path);

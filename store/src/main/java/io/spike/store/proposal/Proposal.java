@@ -4,8 +4,8 @@ import static io.spike.store.proposal.ProtoFields.wrap;
 
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,14 +39,14 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
    * @param stream blinded name of the target stream
    * @param keyEpoch epoch of the tenant key that encrypted the payloads
    * @param scopes numbers of the scopes that contain the path
-   * @param parts in ascending order of their codes
+   * @param payloads in ascending order of their codes
    */
   public record EncryptedCommand(Command command, Blinded stream, int keyEpoch, List<Integer> scopes,
-      List<EncryptedPart> parts) {
+      List<EncryptedPayload> payloads) {
 
-    public Optional<EncryptedPart> part(Part part) {
-      for (EncryptedPart each : parts) {
-        if (each.info().part() == part) {
+    public Optional<EncryptedPayload> payload(PayloadType type) {
+      for (EncryptedPayload each : payloads) {
+        if (each.info().type() == type) {
           return Optional.of(each);
         }
       }
@@ -59,7 +59,7 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
    *
    * @param stored the stored payload, not copied
    */
-  public record EncryptedPart(PartInfo info, byte[] stored) {}
+  public record EncryptedPayload(PayloadInfo info, byte[] stored) {}
 
   /** The protobuf form, as it goes into a batch; {@link io.spike.store.codec.ProposalReader} reads it. */
   public byte[] encode() {
@@ -79,9 +79,9 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
     EntryKind kind = encrypted.command.kind();
     var out = io.spike.store.proto.Command.newBuilder().setKind(kind.code()).setSubject(kind.subject().code())
         .setStream(wrap(encrypted.stream.bytes())).setKeyEpoch(encrypted.keyEpoch).addAllScopes(encrypted.scopes);
-    for (EncryptedPart part : encrypted.parts) {
-      out.addParts(io.spike.store.proto.Part.newBuilder().setNumber(part.info.part().code())
-          .setSize(part.info.size()).setCommitment(wrap(part.info.commitment())).setPayload(wrap(part.stored)));
+    for (EncryptedPayload payload : encrypted.payloads) {
+      out.addParts(io.spike.store.proto.Part.newBuilder().setNumber(payload.info.type().code())
+          .setSize(payload.info.size()).setCommitment(wrap(payload.info.commitment())).setPayload(wrap(payload.stored)));
     }
     encrypted.command.write(out);
     return out.build();

@@ -264,7 +264,7 @@ public final class Database implements AutoCloseable {
   @FunctionalInterface
   public interface Row {
     /** Receives one row, in key order; the callee owns the arrays. */
-    boolean take(byte[] key, byte[] value);
+    boolean visit(byte[] key, byte[] value);
   }
 
   /** Walks rows whose key starts with {@code prefix}, from {@code from} on, over one consistent view. */
@@ -290,7 +290,7 @@ public final class Database implements AutoCloseable {
     try (RocksIterator rows = db.newIterator(handle(family), read)) {
       for (rows.seek(from); rows.isValid(); rows.next()) {
         byte[] key = rows.key();
-        if (!startsWith(key, prefix) || !row.take(key, rows.value())) {
+        if (!startsWith(key, prefix) || !row.visit(key, rows.value())) {
           return;
         }
       }

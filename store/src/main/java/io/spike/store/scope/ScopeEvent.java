@@ -8,7 +8,7 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Fold;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.Subject;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogAtEncryption;
@@ -54,7 +54,7 @@ public sealed interface ScopeEvent extends Event, Command {
 
     /** Later commands in the same proposal would not know the scope and would not be counted. */
     @Override
-    public boolean losesNothing(boolean isLast) {
+    public boolean isSafe(boolean isLast) {
       return isLast;
     }
 
@@ -65,7 +65,7 @@ public sealed interface ScopeEvent extends Event, Command {
     @Override
     public Decision decide(LogView log) {
       return Decision.accept(this, log.tenant() != 0 && LIMITS.containsAll(changes.values().keySet())
-          && (log.head() != null || scope == 1 || log.head(Subject.USE, Use.stream(log.tenant(), scope - 1)) != null));
+          && (log.head() != null || scope == 1 || log.head(Subject.USE, Usage.stream(log.tenant(), scope - 1)) != null));
     }
 
     @Override
@@ -74,7 +74,7 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), changes.values().entrySet().stream()
           .flatMap(change -> Stream.of((long) change.getKey().code(), change.getValue())).toList());
     }
@@ -86,7 +86,7 @@ public sealed interface ScopeEvent extends Event, Command {
   }
 
   /** The scope's usage as of its first entry. */
-  record ScopeCounted(int scope, Use use) implements ScopeEvent {
+  record ScopeCounted(int scope, Usage use) implements ScopeEvent {
 
     @Override
     public EntryKind kind() {
@@ -108,7 +108,7 @@ public sealed interface ScopeEvent extends Event, Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), List.of(use.secrets(), use.versions(), use.bytes()));
     }
 
@@ -133,11 +133,11 @@ public sealed interface ScopeEvent extends Event, Command {
   default void evolve(Header header, Fold fold) {
     long sequence = header.sequence();
     byte[] head = fold.head();
-    Blinded use = Use.stream(header.tenant(), scope());
+    Blinded use = Usage.stream(header.tenant(), scope());
     if (head == null) {
-      fold.put(Subject.USE, use, Use.NONE.encode());
+      fold.put(Subject.USE, use, Usage.NONE.encode());
       // Proposals in flight do not name this scope, so they must be authorized and encrypted again.
-      fold.changeRights(header.tenant());
+      fold.changePermissions(header.tenant());
     }
     ScopeHead old = head == null ? new ScopeHead(sequence, 0, 0, TenantSettings.NONE) : ScopeHead.decode(head);
     switch (this) {
@@ -146,7 +146,7 @@ public sealed interface ScopeEvent extends Event, Command {
       case ScopeCounted e -> {
         fold.put(new ScopeHead(old.named(), sequence, sequence, old.limits()).encode());
         byte[] since = fold.head(Subject.USE, use);
-        fold.put(Subject.USE, use, (since == null ? Use.NONE : Use.decode(since)).plus(e.use).encode());
+        fold.put(Subject.USE, use, (since == null ? Usage.NONE : Usage.decode(since)).plus(e.use).encode());
       }
     }
   }
@@ -154,7 +154,7 @@ public sealed interface ScopeEvent extends Event, Command {
   static ScopeEvent read(EntryKind kind, ByteBuffer in) {
     return switch (kind) {
       case SCOPE_LIMITED -> new ScopeLimited(in.getInt(), TenantSettings.read(in));
-      case SCOPE_COUNTED -> new ScopeCounted(in.getInt(), new Use(in.getLong(), in.getLong(), in.getLong(), 0));
+      case SCOPE_COUNTED -> new ScopeCounted(in.getInt(), new Usage(in.getLong(), in.getLong(), in.getLong(), 0));
       default -> throw new IllegalArgumentException("kind " + kind + " is not a scope event");
     };
   }
@@ -169,7 +169,7 @@ public sealed interface ScopeEvent extends Event, Command {
       case COUNT_SCOPE -> {
         var body = in.getCountScope();
         require(body.getScope() > 0 && body.getSecrets() >= 0 && body.getVersions() >= 0 && body.getBytes() >= 0);
-        yield new ScopeCounted(body.getScope(), new Use(body.getSecrets(), body.getVersions(), body.getBytes(), 0));
+        yield new ScopeCounted(body.getScope(), new Usage(body.getSecrets(), body.getVersions(), body.getBytes(), 0));
       }
       default -> throw new IllegalArgumentException("command " + in.getBodyCase() + " is not a scope command");
     };

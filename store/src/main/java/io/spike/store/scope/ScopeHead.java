@@ -6,7 +6,7 @@ import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
 
 /**
- * The head of a scope's stream. Its usage is a separate head, {@link io.spike.store.entry.Use}. Immutable.
+ * The head of a scope's stream. Its usage is a separate head, {@link io.spike.store.entry.Usage}. Immutable.
  *
  * @param named sequence of its first entry, which holds its path; later entries name the scopes that they are in
  * @param last sequence of its newest entry

@@ -19,7 +19,7 @@ public final class Scrub {
 
   private final FrozenRows rows;
   private final ScrubRange range;
-  private final Pace throttle;
+  private final Throttle throttle;
   private final MessageDigest digest = Crypto.sha256();
   private long left;
   private int chunk;
@@ -27,7 +27,7 @@ public final class Scrub {
   private byte[] from;
   private @Nullable String fault;
 
-  private Scrub(FrozenRows rows, ScrubRange range, Pace throttle) {
+  private Scrub(FrozenRows rows, ScrubRange range, Throttle throttle) {
     this.rows = rows;
     this.range = range;
     this.throttle = throttle;
@@ -43,7 +43,7 @@ public final class Scrub {
    * @throws IllegalStateException if the snapshot was closed
    * @throws java.io.UncheckedIOException if the store cannot be read, which is also a finding
    */
-  public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Pace throttle) throws InterruptedException {
+  public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Throttle throttle) throws InterruptedException {
     return new Scrub(rows, range, throttle).run();
   }
 

@@ -35,7 +35,7 @@ public final class PruneDecider {
     if (secret == null) {
       return Decision.refuse(new Refusal.SecretUnknown());
     }
-    if (command.entries().isEmpty() || !SecretDecider.ascends(command.entries())) {
+    if (command.entries().isEmpty() || !SecretDecider.isAscending(command.entries())) {
       return Decision.refuse(new Refusal.Malformed());
     }
     Set<Long> dropped = new HashSet<>();

@@ -31,7 +31,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return new RequestFingerprint(kind(), List.of(), expectedVersion);
     }
 
@@ -70,7 +70,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), versions);
     }
 
@@ -89,7 +89,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), versions);
     }
 
@@ -124,7 +124,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(EntryKind.SECRET_DESTROYED, versions);
     }
 
@@ -148,7 +148,7 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), entries);
     }
 
@@ -179,12 +179,12 @@ public sealed interface SecretCommand extends Command {
 
     /** After the highest possible number, later writes could not be numbered. */
     @Override
-    public boolean losesNothing(boolean isLast) {
+    public boolean isSafe(boolean isLast) {
       return version <= MAX_VERSION;
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), List.of(version, created, secretCreated));
     }
 
@@ -215,8 +215,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public boolean losesNothing(boolean isLast) {
-      return then.losesNothing(isLast);
+    public boolean isSafe(boolean isLast) {
+      return then.isSafe(isLast);
     }
 
     @Override
@@ -225,8 +225,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
-      return new RequestFingerprint(then.asked().kind(), then.asked().numbers(), OptionalLong.of(expectedVersion));
+    public RequestFingerprint fingerprint() {
+      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(), OptionalLong.of(expectedVersion));
     }
 
     @Override
@@ -251,8 +251,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public boolean losesNothing(boolean isLast) {
-      return then.losesNothing(isLast);
+    public boolean isSafe(boolean isLast) {
+      return then.isSafe(isLast);
     }
 
     @Override
@@ -261,8 +261,8 @@ public sealed interface SecretCommand extends Command {
     }
 
     @Override
-    public RequestFingerprint asked() {
-      return new RequestFingerprint(then.asked().kind(), then.asked().numbers(), OptionalLong.of(expectedHighest));
+    public RequestFingerprint fingerprint() {
+      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(), OptionalLong.of(expectedHighest));
     }
 
     @Override

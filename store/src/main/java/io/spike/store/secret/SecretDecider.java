@@ -39,7 +39,7 @@ public final class SecretDecider {
             : Decision.refuse(new Refusal.VersionConflict(highest));
       }
       case SecretCommand.WriteSecret c -> write(secret, c);
-      case SecretCommand.WriteKeeping(int most) -> write(secret, most);
+      case SecretCommand.WriteKeeping(int maxVersions) -> write(secret, maxVersions);
       case SecretCommand.DeleteVersions c -> delete(secret, c);
       case SecretCommand.UndeleteVersions c -> undelete(secret, c);
       case SecretCommand.DestroyVersions c -> destroy(secret, c, new StoredSecretEntries(log));
@@ -62,11 +62,11 @@ public final class SecretDecider {
         new SecretEvent.SecretWritten(secret.maxVersions(), dropped(secret)));
   }
 
-  private static Decision write(@Nullable Secret secret, int most) {
+  private static Decision write(@Nullable Secret secret, int maxVersions) {
     return secret == null
-        ? Decision.write(1, 1, new SecretEvent.SecretWritten(most, List.of()))
+        ? Decision.write(1, 1, new SecretEvent.SecretWritten(maxVersions, List.of()))
         : Decision.write(secret.highest() + 1, secret.generation(),
-            new SecretEvent.SecretWritten(most, dropped(secret, most)));
+            new SecretEvent.SecretWritten(maxVersions, dropped(secret, maxVersions)));
   }
 
   /** The versions that one more version would drop. */
@@ -74,8 +74,8 @@ public final class SecretDecider {
     return dropped(secret, secret.maxVersions());
   }
 
-  private static List<Long> dropped(Secret secret, int most) {
-    int excess = secret.versions().size() + 1 - most;
+  private static List<Long> dropped(Secret secret, int maxVersions) {
+    int excess = secret.versions().size() + 1 - maxVersions;
     return secret.versions().stream().limit(Math.max(0, excess)).map(Version::number).toList();
   }
 
@@ -117,16 +117,16 @@ public final class SecretDecider {
     if (secret == null) {
       return Decision.refuse(new Refusal.SecretUnknown());
     }
-    Set<Long> wished = new HashSet<>(command.versions());
-    boolean theirs = ascends(command.entries())
-        && command.entries().stream().allMatch(entry -> written(log, entry).filter(wished::contains).isPresent());
-    return theirs
+    Set<Long> requested = new HashSet<>(command.versions());
+    boolean valid = isAscending(command.entries())
+        && command.entries().stream().allMatch(entry -> written(log, entry).filter(requested::contains).isPresent());
+    return valid
         ? Decision.change(secret.generation(),
             new SecretEvent.SecretDestroyed(known(secret, command.versions()), command.entries()))
         : Decision.refuse(new Refusal.Malformed());
   }
 
-  static boolean ascends(List<Long> sequences) {
+  static boolean isAscending(List<Long> sequences) {
     return IntStream.range(1, sequences.size()).allMatch(i -> sequences.get(i - 1) < sequences.get(i));
   }
 
@@ -136,13 +136,13 @@ public final class SecretDecider {
         .map(entry -> entry.header().version());
   }
 
-  private static List<Long> known(Secret secret, List<Long> wished) {
-    return named(secret, wished, secret.current(), version -> version.destroyed() == 0);
+  private static List<Long> known(Secret secret, List<Long> requested) {
+    return named(secret, requested, secret.current(), version -> version.destroyed() == 0);
   }
 
   /** The numbers of the requested versions, ascending. Both the request's list and the secret's may be long. */
-  private static List<Long> named(Secret secret, List<Long> wished, long zero, Predicate<Version> eligible) {
-    Set<Long> numbers = new HashSet<>(wished);
+  private static List<Long> named(Secret secret, List<Long> requested, long zero, Predicate<Version> eligible) {
+    Set<Long> numbers = new HashSet<>(requested);
     if (numbers.isEmpty() || numbers.remove(0L)) {
       numbers.add(zero);
     }

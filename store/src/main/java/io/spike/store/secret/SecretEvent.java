@@ -2,7 +2,7 @@ package io.spike.store.secret;
 
 import org.jspecify.annotations.Nullable;
 import java.util.function.LongUnaryOperator;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
@@ -161,21 +161,21 @@ public sealed interface SecretEvent extends Event {
   }
 
   @Override
-  default Use uses(int brought, byte @Nullable [] head, LongUnaryOperator valueBytes) {
+  default Usage usageChange(int addedBytes, byte @Nullable [] head, LongUnaryOperator valueBytes) {
     Secret old = head == null ? null : Secret.decode(head);
-    List<Secret.Version> gone = switch (this) {
+    List<Secret.Version> removed = switch (this) {
       case VersionArrived e -> old == null ? List.of() : old.withValues(e.dropped());
       case ValuesRemoved e -> Secret.existing(old).withValues(e.versions());
       case SecretDeleted _,SecretUndeleted _ -> List.of();
     };
-    long bytes = -gone.stream().mapToLong(version -> valueBytes.applyAsLong(version.sequence())).sum();
+    long bytes = -removed.stream().mapToLong(version -> valueBytes.applyAsLong(version.sequence())).sum();
     int before = old == null ? 0 : old.values();
-    int after = before - gone.size();
+    int after = before - removed.size();
     if (this instanceof VersionArrived) {
       after++;
-      bytes += brought;
+      bytes += addedBytes;
     }
-    return new Use(Integer.signum(after) - Integer.signum(before), after - before, bytes, 0);
+    return new Usage(Integer.signum(after) - Integer.signum(before), after - before, bytes, 0);
   }
 
   @Override
@@ -189,7 +189,7 @@ public sealed interface SecretEvent extends Event {
       Secret.existing(old).versions(e.versions()).forEach(version -> entries.add(version.sequence()));
       entries.forEach(fold::removeValue);
       if (!entries.isEmpty()) {
-        fold.noteRemoval();
+        fold.recordRemoval();
       }
     }
   }

@@ -33,8 +33,8 @@ public final class SecretPast {
   private final NavigableSet<Long> numbers = new TreeSet<>();
   private long next;
   private boolean oldestMoved;
-  private boolean arrivalTakenBack;
-  private boolean importTakenBack;
+  private boolean arrivalUndone;
+  private boolean importUndone;
 
   private SecretPast(Secret head, LongFunction<Entry> log) {
     this.head = head;
@@ -58,18 +58,18 @@ public final class SecretPast {
     past.next = head.last();
     while (past.next > sequence) {
       Entry later = log.apply(past.next);
-      past.takeBack(later);
+      past.undo(later);
       past.next = later.header().previous();
     }
     return past.next == 0 ? Optional.empty() : Optional.of(past);
   }
 
-  private void takeBack(Entry later) {
+  private void undo(Entry later) {
     switch (eventOf(later)) {
-      case SecretEvent.SecretWritten e -> takeBack(later, e.dropped());
+      case SecretEvent.SecretWritten e -> undo(later, e.dropped());
       case SecretEvent.SecretImported e -> {
-        takeBack(later, e.dropped());
-        importTakenBack = true;
+        undo(later, e.dropped());
+        importUndone = true;
       }
       case SecretEvent.SecretDeleted e -> {
         touched.addAll(e.versions());
@@ -86,10 +86,10 @@ public final class SecretPast {
     }
   }
 
-  private void takeBack(Entry arrival, List<Long> dropped) {
+  private void undo(Entry arrival, List<Long> dropped) {
     numbers.remove(arrival.header().version());
     numbers.addAll(dropped);
-    arrivalTakenBack = true;
+    arrivalUndone = true;
     oldestMoved |= !dropped.isEmpty();
   }
 
@@ -176,7 +176,7 @@ public final class SecretPast {
 
   /** As set by the newest write or import. */
   private int maxVersions() {
-    if (!arrivalTakenBack) {
+    if (!arrivalUndone) {
       return head.maxVersions();
     }
     for (int i = 0;; i++) {
@@ -220,7 +220,7 @@ public final class SecretPast {
   /** The time of the newest entry that changed the current version. */
   private long updated() {
     // An import's time comes from another clock, so it does not identify the entry that set it.
-    if (!importTakenBack && head.updated() <= entry(0).header().logTime()) {
+    if (!importUndone && head.updated() <= entry(0).header().logTime()) {
       return head.updated();
     }
     long current = current();

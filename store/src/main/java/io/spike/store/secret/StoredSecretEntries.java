@@ -1,7 +1,7 @@
 package io.spike.store.secret;
 
 import io.spike.store.entry.Entry;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.Subject;
 import io.spike.store.proposal.LogView;
@@ -18,6 +18,6 @@ record StoredSecretEntries(LogView log) implements SecretEntries {
 
   @Override
   public boolean holdsValue(long sequence) {
-    return log.payload(new PayloadKey(sequence, Part.VALUE)).isPresent();
+    return log.payload(new PayloadKey(sequence, PayloadType.VALUE)).isPresent();
   }
 }

@@ -35,10 +35,10 @@ public final class VersionEntries {
   /** The same for versions that were dropped by entry {@code newest} or earlier. */
   public static SortedMap<Long, Long> before(long newest, Collection<Long> numbers, LongFunction<Entry> log) {
     SortedMap<Long, Long> found = new TreeMap<>();
-    TreeSet<Long> wanted = new TreeSet<>(numbers);
-    wanted.headSet(1L).clear();
+    TreeSet<Long> remaining = new TreeSet<>(numbers);
+    remaining.headSet(1L).clear();
     int steps = 0;
-    for (long at = newest; at != 0 && !wanted.isEmpty();) {
+    for (long at = newest; at != 0 && !remaining.isEmpty();) {
       if (++steps % BETWEEN_YIELDS == 0) {
         // Virtual threads are not preempted, and a secret may have a million writes.
         Thread.yield();
@@ -46,11 +46,11 @@ public final class VersionEntries {
       Entry entry = log.apply(at);
       if (entry.event() instanceof SecretEvent.VersionArrived) {
         long number = entry.header().version();
-        if (wanted.contains(number)) {
+        if (remaining.contains(number)) {
           found.put(number, at);
         }
         // Numbers only increase, so any not found by now were never assigned.
-        wanted.tailSet(number).clear();
+        remaining.tailSet(number).clear();
       }
       at = entry.header().previous();
     }

@@ -19,13 +19,13 @@ public final class ErasureDecider {
   static Decision decide(Tenant tenant, TenantEvent.OfErased event, LogView log) {
     return switch (event) {
       case TenantEvent.TenantKeysErased e -> keys(e, log);
-      case TenantEvent.TenantPayloadsErased e -> e.upTo() > tenant.life().cleared()
-          ? Decision.accept(e, e.upTo() <= tenant.life().erased()
-              && e.upTo() - tenant.life().cleared() <= MAX_ENTRIES)
+      case TenantEvent.TenantPayloadsErased e -> e.upTo() > tenant.lifecycle().cleared()
+          ? Decision.accept(e, e.upTo() <= tenant.lifecycle().erased()
+              && e.upTo() - tenant.lifecycle().cleared() <= MAX_ENTRIES)
           : Decision.refuse(new Refusal.NothingNew());
-      case TenantEvent.TenantErasureCertified e -> tenant.life().certified() != 0
+      case TenantEvent.TenantErasureCertified e -> tenant.lifecycle().certified() != 0
           ? Decision.refuse(new Refusal.NothingNew())
-          : Decision.accept(e, tenant.life().cleared() == tenant.life().erased());
+          : Decision.accept(e, tenant.lifecycle().cleared() == tenant.lifecycle().erased());
     };
   }
 

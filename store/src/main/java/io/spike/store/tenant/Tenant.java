@@ -2,7 +2,7 @@ package io.spike.store.tenant;
 
 import io.spike.store.entry.Fields;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param last sequence of the newest entry of its stream
  * @param rotated sequence of the entry that introduced the current tenant key, 0 for the first key
  * @param reencrypted no payload up to this sequence uses an older tenant key; those from {@code rotated} on never did
- * @param life its settings and lifecycle state
+ * @param lifecycle its settings and lifecycle state
  */
 public record Tenant(int number, long created, long authorization, int keyEpoch, int cipherEpoch, long named, long last,
-    long rotated, long reencrypted, Life life) {
+    long rotated, long reencrypted, Lifecycle lifecycle) {
 
   private static final int FORMAT = 1;
   /** The previous format plus the fields for tenant key rotations. */
   private static final int FORMAT_ROTATED = 2;
-  /** The previous format plus its {@link Life}. */
+  /** The previous format plus its {@link Lifecycle}. */
   private static final int FORMAT_LIFECYCLE = 3;
   /** The previous format plus its {@link Holders}. */
   private static final int FORMAT_HELD = 4;
@@ -40,10 +40,10 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
    * @param certified sequence of the entry that certifies that no node's files hold its data, 0 for none
    * @param holders the share set of its tenant-held key
    */
-  public record Life(TenantSettings settings, long described, long erased, long cleared, long certified,
+  public record Lifecycle(TenantSettings settings, long described, long erased, long cleared, long certified,
       Holders holders) {
 
-    public static final Life UNTOUCHED = new Life(TenantSettings.NONE, 0, 0, 0, 0, Holders.NONE);
+    public static final Lifecycle UNTOUCHED = new Lifecycle(TenantSettings.NONE, 0, 0, 0, 0, Holders.NONE);
   }
 
   /**
@@ -60,7 +60,7 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   }
 
   public static Tenant created(int number, long created, int keyEpoch, int cipherEpoch, long named, long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, 0, 0, Life.UNTOUCHED);
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, 0, 0, Lifecycle.UNTOUCHED);
   }
 
   /**
@@ -75,17 +75,17 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
           TenantMutation.FIRST_EPOCH, sequence, sequence);
       case TenantEvent.TenantKeyRotated e -> existing(old, sequence).withKey(e.epoch(), sequence);
       case TenantEvent.CipherKeyRotated e -> existing(old, sequence).withCipherKey(e.epoch(), sequence);
-      case TenantEvent.PayloadsEncryptedAnew e -> existing(old, sequence).withReencrypted(e.upTo(), sequence);
+      case TenantEvent.PayloadsReencrypted e -> existing(old, sequence).withReencrypted(e.upTo(), sequence);
       case TenantEvent.TenantKeyRetired _,TenantEvent.CipherKeyImported _ -> existing(old, sequence).withLast(sequence);
       case TenantEvent.TenantErased _ -> existing(old, sequence).withErasure(sequence);
       case TenantEvent.TenantKeysErased _ -> existing(old, sequence).withLast(sequence);
       case TenantEvent.TenantPayloadsErased e -> existing(old, sequence).withCleared(e.upTo(), 0, sequence);
       case TenantEvent.TenantErasureCertified _ ->
-        existing(old, sequence).withCleared(existing(old, sequence).life.cleared, sequence, sequence);
+        existing(old, sequence).withCleared(existing(old, sequence).lifecycle.cleared, sequence, sequence);
       case TenantEvent.TenantKeysMoved e ->
         existing(old, sequence).withHolders(new Holders(sequence, e.shardCommitments().size(), e.threshold()));
       case TenantEvent.TenantChanged e ->
-        existing(old, sequence).withChanges(e.changes(), header.part(Part.VALUE).isPresent(), sequence);
+        existing(old, sequence).withChanges(e.changes(), header.payload(PayloadType.VALUE).isPresent(), sequence);
     };
   }
 
@@ -102,12 +102,12 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   }
 
   public State state() {
-    if (life.erased != 0) {
+    if (lifecycle.erased != 0) {
       return State.ERASED;
     }
-    return life.settings.is(TenantSetting.SEALED)
+    return lifecycle.settings.is(TenantSetting.SEALED)
         ? State.SEALED
-        : life.settings.is(TenantSetting.SUSPENDED) ? State.SUSPENDED : State.ACTIVE;
+        : lifecycle.settings.is(TenantSetting.SUSPENDED) ? State.SUSPENDED : State.ACTIVE;
   }
 
   /** Whether no node has its keys in memory. */
@@ -117,37 +117,37 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
 
   /** Whether its keys need a tenant-held key in addition to the root key. */
   public boolean isHeld() {
-    return life.holders.shares != 0;
+    return lifecycle.holders.shares != 0;
   }
 
   public TenantSettings settings() {
-    return life.settings;
+    return lifecycle.settings;
   }
 
   /** This record with another tenant key current since the entry at {@code sequence}. */
   private Tenant withKey(int epoch, long sequence) {
-    return new Tenant(number, created, authorization, epoch, cipherEpoch, named, sequence, sequence, 0, life);
+    return new Tenant(number, created, authorization, epoch, cipherEpoch, named, sequence, sequence, 0, lifecycle);
   }
 
   /** This record with another cipher key current since the entry at {@code sequence}. */
   private Tenant withCipherKey(int epoch, long sequence) {
-    return new Tenant(number, created, authorization, keyEpoch, epoch, named, sequence, rotated, reencrypted, life);
+    return new Tenant(number, created, authorization, keyEpoch, epoch, named, sequence, rotated, reencrypted, lifecycle);
   }
 
   /** This record with all payloads up to {@code upTo} under the current key, by the entry at {@code sequence}. */
   private Tenant withReencrypted(long upTo, long sequence) {
-    return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, upTo, life);
+    return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, upTo, lifecycle);
   }
 
   /** This record with its permissions changed by the entry at {@code sequence}. */
   public Tenant withAuthorization(long sequence) {
-    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, last, rotated, reencrypted, life);
+    return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, last, rotated, reencrypted, lifecycle);
   }
 
   /** This record with the entry at {@code sequence} as the newest of its stream. */
   private Tenant withLast(long sequence) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
-        life);
+        lifecycle);
   }
 
   /**
@@ -156,27 +156,27 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
    */
   private Tenant withChanges(TenantSettings changes, boolean isDescribed, long sequence) {
     return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
-        new Life(life.settings.with(changes), isDescribed ? sequence : life.described, life.erased, life.cleared,
-            life.certified, life.holders));
+        new Lifecycle(lifecycle.settings.with(changes), isDescribed ? sequence : lifecycle.described, lifecycle.erased, lifecycle.cleared,
+            lifecycle.certified, lifecycle.holders));
   }
 
   /** This record, erased by the entry at {@code sequence}. */
   private Tenant withErasure(long sequence) {
     return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
-        new Life(life.settings, 0, sequence, 0, 0, life.holders));
+        new Lifecycle(lifecycle.settings, 0, sequence, 0, 0, lifecycle.holders));
   }
 
   /** This record with its keys rewrapped by the entry that {@code holders} names. */
   private Tenant withHolders(Holders holders) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, holders.since, rotated,
         reencrypted,
-        new Life(life.settings, life.described, life.erased, life.cleared, life.certified, holders));
+        new Lifecycle(lifecycle.settings, lifecycle.described, lifecycle.erased, lifecycle.cleared, lifecycle.certified, holders));
   }
 
   /** This record with its erasure progress as of the entry at {@code sequence}. */
   private Tenant withCleared(long upTo, long certified, long sequence) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
-        new Life(life.settings, 0, life.erased, upTo, certified, life.holders));
+        new Lifecycle(lifecycle.settings, 0, lifecycle.erased, upTo, certified, lifecycle.holders));
   }
 
   /** A tenant's lifecycle state. Codes are part of the storage format and never reused. */
@@ -199,21 +199,21 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
 
   /** The stored head as specified in docs/verify.md, in the oldest format that can represent it. */
   public byte[] encode() {
-    int format = !life.holders.equals(Holders.NONE)
+    int format = !lifecycle.holders.equals(Holders.NONE)
         ? FORMAT_HELD
-        : !life.equals(Life.UNTOUCHED) ? FORMAT_LIFECYCLE : rotated != 0 ? FORMAT_ROTATED : FORMAT;
+        : !lifecycle.equals(Lifecycle.UNTOUCHED) ? FORMAT_LIFECYCLE : rotated != 0 ? FORMAT_ROTATED : FORMAT;
     ByteBuffer out = ByteBuffer.allocate(2 + 4 + 1 + 8 + 8 + 4 + 4 + 8 + 8 + (format >= FORMAT_ROTATED ? 8 + 8 : 0)
-        + (format >= FORMAT_LIFECYCLE ? 8 * 4 + life.settings.size() : 0) + (format >= FORMAT_HELD ? 8 + 1 + 1 : 0));
+        + (format >= FORMAT_LIFECYCLE ? 8 * 4 + lifecycle.settings.size() : 0) + (format >= FORMAT_HELD ? 8 + 1 + 1 : 0));
     out.putShort((short) format).putInt(number).put((byte) state().code).putLong(created).putLong(authorization)
         .putInt(keyEpoch).putInt(cipherEpoch).putLong(named).putLong(last);
     if (format >= FORMAT_ROTATED) {
       out.putLong(rotated).putLong(reencrypted);
     }
     if (format >= FORMAT_LIFECYCLE) {
-      life.settings.put(out.putLong(life.described).putLong(life.erased).putLong(life.cleared).putLong(life.certified));
+      lifecycle.settings.put(out.putLong(lifecycle.described).putLong(lifecycle.erased).putLong(lifecycle.cleared).putLong(lifecycle.certified));
     }
     if (format >= FORMAT_HELD) {
-      out.putLong(life.holders.since).put((byte) life.holders.shares).put((byte) life.holders.threshold);
+      out.putLong(lifecycle.holders.since).put((byte) lifecycle.holders.shares).put((byte) lifecycle.holders.threshold);
     }
     return out.array();
   }
@@ -227,20 +227,20 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
     int state = in.get();
     Tenant tenant = new Tenant(number, in.getLong(), in.getLong(), in.getInt(), in.getInt(), in.getLong(), in.getLong(),
         format >= FORMAT_ROTATED ? in.getLong() : 0, format >= FORMAT_ROTATED ? in.getLong() : 0,
-        format >= FORMAT_LIFECYCLE ? life(in, format) : Life.UNTOUCHED);
+        format >= FORMAT_LIFECYCLE ? lifecycle(in, format) : Lifecycle.UNTOUCHED);
     if (tenant.state().code != state) {
       throw new IllegalArgumentException("tenant state " + state + " is unknown to this version");
     }
     return tenant;
   }
 
-  private static Life life(ByteBuffer in, int format) {
+  private static Lifecycle lifecycle(ByteBuffer in, int format) {
     long described = in.getLong();
     long erased = in.getLong();
     long cleared = in.getLong();
     long certified = in.getLong();
     TenantSettings settings = TenantSettings.read(in);
-    return new Life(settings, described, erased, cleared, certified, format < FORMAT_HELD
+    return new Lifecycle(settings, described, erased, cleared, certified, format < FORMAT_HELD
         ? Holders.NONE
         : new Holders(in.getLong(), Byte.toUnsignedInt(in.get()), Byte.toUnsignedInt(in.get())));
   }

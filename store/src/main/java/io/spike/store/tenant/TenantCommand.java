@@ -5,7 +5,7 @@ import static io.spike.store.proposal.ProtoFields.require;
 import static io.spike.store.proposal.ProtoFields.wrap;
 
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Decision;
@@ -17,7 +17,7 @@ import java.util.List;
 public sealed interface TenantCommand extends Command
     permits TenantEvent.TenantCreated, TenantEvent.TenantKeyRetired, TenantEvent.CipherKeyImported,
     TenantEvent.TenantChanged, TenantEvent.TenantErased, TenantEvent.OfErased,
-    TenantCommand.RotateTenantKey, TenantCommand.RotateCipherKey, TenantCommand.EncryptAnew,
+    TenantCommand.RotateTenantKey, TenantCommand.RotateCipherKey, TenantCommand.Reencrypt,
     TenantCommand.MoveKeys {
 
   /** Makes the attached key the current key of {@code tenant}. */
@@ -33,7 +33,7 @@ public sealed interface TenantCommand extends Command
      * would be lost with the old key.
      */
     @Override
-    public boolean losesNothing(boolean isLast) {
+    public boolean isSafe(boolean isLast) {
       return isLast;
     }
 
@@ -71,7 +71,7 @@ public sealed interface TenantCommand extends Command
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), List.of((long) moved.threshold()));
     }
 
@@ -101,11 +101,11 @@ public sealed interface TenantCommand extends Command
    * @param epoch epoch of the key that encrypts them
    * @param upTo afterwards, no payload up to this sequence uses an older key
    */
-  record EncryptAnew(int tenant, int epoch, long upTo, List<Renewed> payloads) implements TenantCommand {
+  record Reencrypt(int tenant, int epoch, long upTo, List<Replacement> payloads) implements TenantCommand {
 
     /** One re-encrypted payload in its new stored form, not copied. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    public record Renewed(PayloadKey payload, byte[] stored) {}
+    public record Replacement(PayloadKey payload, byte[] stored) {}
 
     @Override
     public EntryKind kind() {
@@ -113,15 +113,15 @@ public sealed interface TenantCommand extends Command
     }
 
     @Override
-    public List<byte[]> renewed() {
-      return payloads.stream().map(Renewed::stored).toList();
+    public List<byte[]> reencryptedPayloads() {
+      return payloads.stream().map(Replacement::stored).toList();
     }
 
     @Override
     public void write(io.spike.store.proto.Command.Builder out) {
       var body = out.getEncryptAnewBuilder().setTenant(tenant).setEpoch(epoch).setUpTo(upTo);
       payloads.forEach(replacement -> body.addPayloadsBuilder().setSequence(replacement.payload.sequence())
-          .setPart(replacement.payload.part().code()).setPayload(wrap(replacement.stored)));
+          .setPart(replacement.payload.type().code()).setPayload(wrap(replacement.stored)));
     }
   }
 
@@ -135,7 +135,7 @@ public sealed interface TenantCommand extends Command
       case CREATE_TENANT -> new TenantEvent.TenantCreated(in.getCreateTenant().getNumber());
       case ROTATE_TENANT_KEY -> new RotateTenantKey(in.getRotateTenantKey().getTenant());
       case ENCRYPT_ANEW ->
-        new EncryptAnew(in.getEncryptAnew().getTenant(), in.getEncryptAnew().getEpoch(), in.getEncryptAnew().getUpTo(),
+        new Reencrypt(in.getEncryptAnew().getTenant(), in.getEncryptAnew().getEpoch(), in.getEncryptAnew().getUpTo(),
             in.getEncryptAnew().getPayloadsList().stream().map(TenantCommand::replacement).toList());
       case RETIRE_TENANT_KEY -> new TenantEvent.TenantKeyRetired(in.getRetireTenantKey().getTenant(),
           in.getRetireTenantKey().getEpoch(), in.getRetireTenantKey().getEntry());
@@ -155,9 +155,9 @@ public sealed interface TenantCommand extends Command
     };
   }
 
-  private static EncryptAnew.Renewed replacement(Renewed in) {
-    Part type = Part.of(in.getPart());
-    require(type == Part.DESCRIPTOR || type == Part.VALUE);
-    return new EncryptAnew.Renewed(new PayloadKey(in.getSequence(), type), in.getPayload().toByteArray());
+  private static Reencrypt.Replacement replacement(Renewed in) {
+    PayloadType type = PayloadType.of(in.getPart());
+    require(type == PayloadType.DESCRIPTOR || type == PayloadType.VALUE);
+    return new Reencrypt.Replacement(new PayloadKey(in.getSequence(), type), in.getPayload().toByteArray());
   }
 }

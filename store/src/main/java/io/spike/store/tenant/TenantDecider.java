@@ -45,7 +45,7 @@ public final class TenantDecider {
       case TenantEvent.OfErased c -> record(log, c.tenant()).map(tenant -> tenant.state() == Tenant.State.ERASED
           ? ErasureDecider.decide(tenant, c, log)
           : Decision.refuse(new Refusal.Malformed())).orElse(Decision.refuse(new Refusal.TenantUnknown()));
-      case TenantCommand.EncryptAnew c ->
+      case TenantCommand.Reencrypt c ->
         known(log, c.tenant(), tenant -> TenantKeyDecider.reencrypt(tenant, c, log));
       case TenantEvent.TenantKeyRetired c -> known(log, c.tenant(), tenant -> TenantKeyDecider.retire(tenant, c, log));
     };
@@ -119,7 +119,7 @@ public final class TenantDecider {
    * make this fail are of level 3, like such keys.
    */
   static boolean isWrappedAsOthers(Tenant tenant, List<WrappedKey> keys) {
-    return tenant.life().holders().since() == 0 || keys.stream().allMatch(key -> key.isHeld() == tenant.isHeld());
+    return tenant.lifecycle().holders().since() == 0 || keys.stream().allMatch(key -> key.isHeld() == tenant.isHeld());
   }
 
   private static boolean isKey(WrappedKey key, WrappedKey.Type type, int tenant, int epoch, Cluster cluster) {

@@ -1,7 +1,7 @@
 package io.spike.store.tenant;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,14 +27,14 @@ public record TenantDescription(String tenantClass, Map<String, String> labels) 
     return out.build().toByteArray();
   }
 
-  public static TenantDescription decode(byte[] content) throws UnopenableException {
+  public static TenantDescription decode(byte[] content) throws DecryptionException {
     try {
       var in = io.spike.store.proto.TenantDescription.parseFrom(content);
       Map<String, String> labels = new TreeMap<>();
       in.getLabelsList().forEach(label -> labels.put(label.getName(), label.getValue()));
       return new TenantDescription(in.getTenantClass(), labels);
     } catch (InvalidProtocolBufferException e) {
-      throw new UnopenableException("malformed tenant description: " + e.getMessage());
+      throw new DecryptionException("malformed tenant description: " + e.getMessage());
     }
   }
 

@@ -1,6 +1,6 @@
 package io.spike.store.tenant;
 
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.entry.Subject;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.entry.EntryKind;
@@ -8,7 +8,7 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Fields;
 import io.spike.store.entry.Fold;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.LogAtEncryption;
@@ -64,7 +64,7 @@ public sealed interface TenantEvent extends Event {
    * @param upTo no payload up to this sequence uses an older key
    * @param payloads the re-encrypted payloads, ascending
    */
-  record PayloadsEncryptedAnew(int tenant, int epoch, long upTo, List<PayloadKey> payloads) implements TenantEvent {
+  record PayloadsReencrypted(int tenant, int epoch, long upTo, List<PayloadKey> payloads) implements TenantEvent {
 
     @Override
     public EntryKind kind() {
@@ -75,7 +75,7 @@ public sealed interface TenantEvent extends Event {
     public byte[] facts() {
       ByteBuffer out = ByteBuffer.allocate(4 + 4 + 8 + 4 + 9 * payloads.size()).putInt(tenant);
       out.putInt(epoch).putLong(upTo).putInt(payloads.size());
-      payloads.forEach(payload -> out.putLong(payload.sequence()).put((byte) payload.part().code()));
+      payloads.forEach(payload -> out.putLong(payload.sequence()).put((byte) payload.type().code()));
       return out.array();
     }
   }
@@ -164,7 +164,7 @@ public sealed interface TenantEvent extends Event {
     }
 
     @Override
-    public RequestFingerprint asked() {
+    public RequestFingerprint fingerprint() {
       return RequestFingerprint.of(kind(), changes.values().entrySet().stream()
           .flatMap(change -> Stream.of((long) change.getKey().code(), change.getValue())).toList());
     }
@@ -304,36 +304,36 @@ public sealed interface TenantEvent extends Event {
 
   @Override
   default void evolve(Header header, Fold fold) {
-    if (this instanceof PayloadsEncryptedAnew e) {
-      e.payloads().forEach(payload -> fold.renew(payload, e.epoch()));
+    if (this instanceof PayloadsReencrypted e) {
+      e.payloads().forEach(payload -> fold.replacePayload(payload, e.epoch()));
     }
     byte[] head = fold.head();
     Tenant old = head == null ? null : Tenant.decode(head);
-    long before = old == null ? 0 : old.life().cleared();
+    long before = old == null ? 0 : old.lifecycle().cleared();
     Tenant tenant = Tenant.evolve(old, header, this);
     fold.put(tenant.encode());
     switch (this) {
       case TenantCreated e -> Cluster.addTenant(fold, e.number());
-      case PayloadsEncryptedAnew _ -> {
+      case PayloadsReencrypted _ -> {
         if (!tenant.isReencrypting()) {
-          fold.noteRemoval();
+          fold.recordRemoval();
         }
       }
-      case TenantErased e -> fold.put(Subject.USE, Use.stream(e.tenant()), Use.NONE.encode());
+      case TenantErased e -> fold.put(Subject.USE, Usage.stream(e.tenant()), Usage.NONE.encode());
       case TenantKeysErased e -> fold.removeKeys(e.entry());
       case TenantPayloadsErased e -> {
         fold.removePayloads(e.tenant(), before + 1, e.upTo());
-        if (e.upTo() == tenant.life().erased()) {
+        if (e.upTo() == tenant.lifecycle().erased()) {
           // Rewrite files only once, when everything is gone; the keys were removed earlier.
-          fold.noteRemoval();
+          fold.recordRemoval();
         }
       }
       case TenantKeysMoved e -> {
-        fold.noteRemoval();
+        fold.recordRemoval();
         e.entries().forEach(fold::removeKeys);
       }
       case TenantKeyRetired e -> {
-        fold.noteRemoval();
+        fold.recordRemoval();
         fold.removeKeys(e.entry());
       }
       case TenantKeyRotated _,CipherKeyImported _,CipherKeyRotated _,TenantChanged _,TenantErasureCertified _ -> {
@@ -345,7 +345,7 @@ public sealed interface TenantEvent extends Event {
     return switch (kind) {
       case TENANT_CREATED -> new TenantCreated(in.getInt());
       case TENANT_KEY_ROTATED -> new TenantKeyRotated(in.getInt(), in.getInt());
-      case PAYLOADS_ENCRYPTED_ANEW -> new PayloadsEncryptedAnew(in.getInt(), in.getInt(), in.getLong(), payloads(in));
+      case PAYLOADS_ENCRYPTED_ANEW -> new PayloadsReencrypted(in.getInt(), in.getInt(), in.getLong(), payloads(in));
       case TENANT_KEY_RETIRED -> new TenantKeyRetired(in.getInt(), in.getInt(), in.getLong());
       case CIPHER_KEY_IMPORTED -> new CipherKeyImported(in.getInt());
       case CIPHER_KEY_ROTATED -> new CipherKeyRotated(in.getInt(), in.getInt());
@@ -366,7 +366,7 @@ public sealed interface TenantEvent extends Event {
     }
     List<PayloadKey> payloads = new ArrayList<>(n);
     for (int i = 0; i < n; i++) {
-      payloads.add(new PayloadKey(in.getLong(), Part.of(in.get())));
+      payloads.add(new PayloadKey(in.getLong(), PayloadType.of(in.get())));
     }
     return List.copyOf(payloads);
   }

@@ -4,8 +4,8 @@ import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
@@ -66,7 +66,7 @@ public final class TenantKeyDecider {
   }
 
   /** Accepts re-encrypted payloads, which must be all of the tenant's up to some entry. */
-  static Decision reencrypt(Tenant tenant, TenantCommand.EncryptAnew command, LogView log) {
+  static Decision reencrypt(Tenant tenant, TenantCommand.Reencrypt command, LogView log) {
     if (!tenant.isReencrypting() || command.epoch() != tenant.keyEpoch()
         || command.upTo() <= tenant.reencrypted()) {
       return Decision.refuse(new Refusal.NothingNew());
@@ -81,29 +81,29 @@ public final class TenantKeyDecider {
       if (header.tenant() != tenant.number()) {
         continue;
       }
-      for (PartInfo info : header.parts()) {
-        PayloadKey payload = new PayloadKey(sequence, info.part());
-        if (isEncrypted(info.part())
+      for (PayloadInfo info : header.payloads()) {
+        PayloadKey payload = new PayloadKey(sequence, info.type());
+        if (isEncrypted(info.type())
             && log.payload(payload).filter(stored -> Payload.epoch(stored) != command.epoch()).isPresent()) {
           expected.add(payload);
           sizes.add(info.size());
         }
       }
     }
-    List<PayloadKey> given = command.payloads().stream().map(TenantCommand.EncryptAnew.Renewed::payload).toList();
+    List<PayloadKey> given = command.payloads().stream().map(TenantCommand.Reencrypt.Replacement::payload).toList();
     if (!given.equals(expected)) {
       // A value may have been destroyed since; the proposer will scan again.
       return Decision.refuse(new Refusal.NothingNew());
     }
     for (int i = 0; i < given.size(); i++) {
       byte[] stored = command.payloads().get(i).stored();
-      if (!Payload.wellFormed(stored, sizes.get(i)) || Payload.suite(stored) != Payload.AES_256_GCM
+      if (!Payload.isWellFormed(stored, sizes.get(i)) || Payload.suite(stored) != Payload.AES_256_GCM
           || Payload.epoch(stored) != command.epoch()) {
         return Decision.refuse(new Refusal.Malformed());
       }
     }
     return Decision
-        .accept(new TenantEvent.PayloadsEncryptedAnew(tenant.number(), command.epoch(), command.upTo(), given));
+        .accept(new TenantEvent.PayloadsReencrypted(tenant.number(), command.epoch(), command.upTo(), given));
   }
 
   /** Removes an old tenant key once it encrypts nothing; the command carries the other keys of its row. */
@@ -129,7 +129,7 @@ public final class TenantKeyDecider {
   }
 
   /** Whether a payload is encrypted with the tenant key. */
-  public static boolean isEncrypted(Part type) {
-    return type == Part.DESCRIPTOR || type == Part.VALUE;
+  public static boolean isEncrypted(PayloadType type) {
+    return type == PayloadType.DESCRIPTOR || type == PayloadType.VALUE;
   }
 }

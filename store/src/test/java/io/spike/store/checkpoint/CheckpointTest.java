@@ -10,9 +10,9 @@ import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.merkle.RfcDefinition;
 import io.spike.store.proposal.ControlEncrypter;
 import io.spike.store.proposal.Outcome;
@@ -229,7 +229,7 @@ class CheckpointTest {
       assertThat(Ed25519.verify(cluster(f).logPublicKey(), signed.checkpoint().text().getBytes(UTF_8),
           signed.signature())).isTrue();
       return signed.note();
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new AssertionError(e);
     }
   }
@@ -240,7 +240,7 @@ class CheckpointTest {
         SecretBytes tenantKey = root.unwrap(wrapped(f, WrappedKey.Type.TENANT));
         TenantKeys keys = new TenantKeys(0, id, 1, tenantKey, root.unwrap(wrapped(f, WrappedKey.Type.NAME)))) {
       return new ControlEncrypter(root, keys, StoreFixture.ALICE, new LogEvent.Checkpointed(note)).encrypt();
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new AssertionError(e);
     }
   }
@@ -249,10 +249,10 @@ class CheckpointTest {
     return new RootKey(SecretBytes.take(f.rootKey()), cluster(f).clusterId(), 1);
   }
 
-  private static WrappedKey wrapped(StoreFixture f, WrappedKey.Type type) throws UnopenableException {
-    byte[] stored = f.store.log().payload(1, Part.KEYS).orElseThrow();
-    byte[] commitment = f.store.log().entry(1).orElseThrow().header().parts().getLast().commitment();
-    return WrappedKey.decode(Payload.openClear(Part.KEYS, commitment, stored)).stream()
+  private static WrappedKey wrapped(StoreFixture f, WrappedKey.Type type) throws DecryptionException {
+    byte[] stored = f.store.log().payload(1, PayloadType.KEYS).orElseThrow();
+    byte[] commitment = f.store.log().entry(1).orElseThrow().header().payloads().getLast().commitment();
+    return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, commitment, stored)).stream()
         .filter(key -> key.type() == type).findFirst().orElseThrow();
   }
 

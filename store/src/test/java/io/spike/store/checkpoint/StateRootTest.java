@@ -53,7 +53,7 @@ class StateRootTest {
         assertThat(event.root()).isEqualTo(before.root());
         assertThat(event.scrub().orElseThrow().isFirst()).isTrue();
       });
-      assertThat(entry.header().parts()).isEmpty();
+      assertThat(entry.header().payloads()).isEmpty();
       assertThat(entry.header().actor()).isEqualTo(Blinded.NONE);
       assertThat(entry.header().previous()).isZero();
       assertThat(f.store.log().stateRootHead().last()).isEqualTo(sequence);
@@ -160,8 +160,8 @@ class StateRootTest {
     List<ComparisonPoint> live = new ArrayList<>();
     List<ComparisonPoint> copy = new ArrayList<>();
     try (StoreFixture f = fixture(); EventStore other = EventStore.open(directory.resolve("other"))) {
-      f.store.log().compareWith(live::add);
-      other.log().compareWith(copy::add);
+      f.store.log().setComparisonListener(live::add);
+      other.log().setComparisonListener(copy::add);
       f.apply(f.store.control().stateRoot(NONE), f.encrypt(0, StoreFixture.write("b", "{}")));
       f.apply(f.store.control().stateRoot(NONE));
       f.put(0, "c", "{}");
@@ -200,7 +200,7 @@ class StateRootTest {
     FrozenRows last;
     try (StoreFixture f = fixture()) {
       f.store.unsealing().seal();
-      f.store.log().compareWith(points::add);
+      f.store.log().setComparisonListener(points::add);
       f.apply(f.store.control().stateRoot(ALL));
       f.apply(f.store.control().stateRoot(ALL));
       FrozenRows first = points.getFirst().rows().orElseThrow();

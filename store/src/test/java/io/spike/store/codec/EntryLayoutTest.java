@@ -6,8 +6,8 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.secret.SecretEvent;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -71,8 +71,8 @@ class EntryLayoutTest {
   }
 
   private static Entry entry() {
-    List<PartInfo> parts = List.of(new PartInfo(Part.DESCRIPTOR, 0x140, filled(32, 0xc1)),
-        new PartInfo(Part.VALUE, 0x200, filled(32, 0xc2)));
+    List<PayloadInfo> parts = List.of(new PayloadInfo(PayloadType.DESCRIPTOR, 0x140, filled(32, 0xc1)),
+        new PayloadInfo(PayloadType.VALUE, 0x200, filled(32, 0xc2)));
     Header header = new Header(0x0101, 0x0202, 0x0303, 0x0404, EntryKind.SECRET_WRITTEN, Blinded.of(filled(16, 0xa1)),
         Blinded.of(filled(16, 0xa2)), Blinded.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909, 0x0a0a,
         0x0b0b, 0x0c0c, 0x0d0d, 0x0e0e, 0x0f0f, 0x1010, List.of(0x1111, 0x1212), parts);

@@ -13,8 +13,8 @@ import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
@@ -63,7 +63,7 @@ class EntryTest {
   void codesAreUniqueAndStable() {
     assertThat(Arrays.stream(EntryKind.values()).map(EntryKind::code)).doesNotHaveDuplicates();
     assertThat(Arrays.stream(Subject.values()).map(Subject::code)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 26, 39);
-    assertThat(Arrays.stream(Part.values()).map(Part::code)).containsExactly(1, 2, 3, 4);
+    assertThat(Arrays.stream(PayloadType.values()).map(PayloadType::code)).containsExactly(1, 2, 3, 4);
     for (EntryKind kind : EntryKind.values()) {
       assertThat(kind.code()).as("%s is in the code range of its subject", kind).isBetween(firstCode(kind.subject()),
           firstCode(kind.subject()) + 15);
@@ -90,10 +90,10 @@ class EntryTest {
   }
 
   private static Entry entry(Random random, Event event) {
-    List<PartInfo> parts = new ArrayList<>();
-    for (Part part : Part.values()) {
+    List<PayloadInfo> parts = new ArrayList<>();
+    for (PayloadType part : PayloadType.values()) {
       if (random.nextBoolean()) {
-        parts.add(new PartInfo(part, random.nextInt(1 << 20), bytes(random, 32)));
+        parts.add(new PayloadInfo(part, random.nextInt(1 << 20), bytes(random, 32)));
       }
     }
     List<Integer> scopes = random.ints(random.nextInt(4)).boxed().toList();
@@ -134,8 +134,8 @@ class EntryTest {
       case 19 -> new ClusterEvent.RootRotationClosed(random.nextInt(), random.nextBoolean());
       case 25 -> new ClusterEvent.EpochStarted(random.nextLong(), random.nextLong());
       case 20 -> new TenantEvent.TenantKeyRotated(random.nextInt(), random.nextInt());
-      case 21 -> new TenantEvent.PayloadsEncryptedAnew(random.nextInt(), random.nextInt(), random.nextLong(),
-          versions(random).stream().map(n -> new PayloadKey(n, Part.VALUE)).toList());
+      case 21 -> new TenantEvent.PayloadsReencrypted(random.nextInt(), random.nextInt(), random.nextLong(),
+          versions(random).stream().map(n -> new PayloadKey(n, PayloadType.VALUE)).toList());
       case 22 -> new TenantEvent.TenantKeyRetired(random.nextInt(), random.nextInt(), random.nextLong());
       case 24 -> new AuditEvent.AccessRecorded("nexus-" + random.nextInt(9), random.nextLong(), random.nextLong(),
           random.nextLong(), bytes(random, 32));

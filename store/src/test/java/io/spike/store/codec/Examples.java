@@ -12,10 +12,10 @@ import io.spike.store.cluster.FeatureLevel;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.ScrubRange;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.node.NodeEvent;
@@ -58,9 +58,9 @@ final class Examples {
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(2, 0x0102);
       case TENANT_CREATED -> new TenantEvent.TenantCreated(0x0304);
       case TENANT_KEY_ROTATED -> new TenantEvent.TenantKeyRotated(0x0304, 2);
-      case PAYLOADS_ENCRYPTED_ANEW -> new TenantEvent.PayloadsEncryptedAnew(0x0304, 2, 0x0506,
-          List.of(new PayloadKey(1, Part.DESCRIPTOR), new PayloadKey(1, Part.VALUE),
-              new PayloadKey(0x0405, Part.VALUE)));
+      case PAYLOADS_ENCRYPTED_ANEW -> new TenantEvent.PayloadsReencrypted(0x0304, 2, 0x0506,
+          List.of(new PayloadKey(1, PayloadType.DESCRIPTOR), new PayloadKey(1, PayloadType.VALUE),
+              new PayloadKey(0x0405, PayloadType.VALUE)));
       case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(0x0304, 1, 0x0506);
       case CIPHER_KEY_IMPORTED -> new TenantEvent.CipherKeyImported(0x0506);
       case CIPHER_KEY_ROTATED -> new TenantEvent.CipherKeyRotated(0x0506, 2);
@@ -79,7 +79,7 @@ final class Examples {
       case SECRET_PRUNED -> new SecretEvent.SecretPruned(List.of(3L), List.of(0x0506L, 0x0708L));
       case SECRET_DESTROYED_BY_ENTRY -> new SecretEvent.SecretDestroyed(List.of(3L), List.of(0x0506L, 0x0708L));
       case SECRET_IMPORTED -> new SecretEvent.SecretImported(10, 0x1718, 0x191a, List.of(1L, 4L));
-      case NOTE_WRITTEN -> new MetadataEvent.NoteWritten();
+      case NOTE_WRITTEN -> new MetadataEvent.MetadataWritten();
       case ISSUER_WRITTEN -> new IssuerEvent.IssuerWritten();
       case ISSUER_DELETED -> new IssuerEvent.IssuerDeleted();
       case POLICY_WRITTEN -> new PolicyEvent.PolicyWritten();
@@ -94,7 +94,7 @@ final class Examples {
           Optional.of(new ScrubRange(5, filled(3, 9), 0x1516)));
       case NODE_ERASED -> new NodeEvent.NodeErased("nexus-1", 8);
       case SCOPE_LIMITED -> new ScopeEvent.ScopeLimited(0x0304, TenantSettings.of(TenantSetting.MAX_SECRETS, 0x0506));
-      case SCOPE_COUNTED -> new ScopeEvent.ScopeCounted(0x0304, new Use(5, 6, 0x0708, 0));
+      case SCOPE_COUNTED -> new ScopeEvent.ScopeCounted(0x0304, new Usage(5, 6, 0x0708, 0));
     };
   }
 
@@ -116,8 +116,8 @@ final class Examples {
       case EPOCH_STARTED -> new ClusterEvent.EpochStarted(2, 0x0102);
       case TENANT_CREATED -> new TenantEvent.TenantCreated(0x0304);
       case TENANT_KEY_ROTATED -> new TenantCommand.RotateTenantKey(0x0304);
-      case PAYLOADS_ENCRYPTED_ANEW -> new TenantCommand.EncryptAnew(0x0304, 2, 0x0506,
-          List.of(new TenantCommand.EncryptAnew.Renewed(new PayloadKey(7, Part.VALUE), filled(3, 8))));
+      case PAYLOADS_ENCRYPTED_ANEW -> new TenantCommand.Reencrypt(0x0304, 2, 0x0506,
+          List.of(new TenantCommand.Reencrypt.Replacement(new PayloadKey(7, PayloadType.VALUE), filled(3, 8))));
       case TENANT_KEY_RETIRED -> new TenantEvent.TenantKeyRetired(0x0304, 1, 0x0506);
       case CIPHER_KEY_IMPORTED -> new TenantEvent.CipherKeyImported(0x0506);
       case CIPHER_KEY_ROTATED -> new TenantCommand.RotateCipherKey(0x0506);
@@ -136,7 +136,7 @@ final class Examples {
       case SECRET_DESTROYED_BY_ENTRY -> new SecretCommand.DestroyVersions(List.of(3L), List.of(0x0708L, 9L));
       case SECRET_PRUNED -> new SecretCommand.PruneVersions(List.of(5L, 0x0607L), List.of(8L));
       case SECRET_IMPORTED -> new SecretCommand.ImportSecret(4, 0x1718, 0x191a, 10);
-      case NOTE_WRITTEN -> new MetadataCommand.WriteNote(0x0708);
+      case NOTE_WRITTEN -> new MetadataCommand.WriteMetadata(0x0708);
       case ISSUER_WRITTEN -> new IssuerCommand.WriteIssuer(0x0708);
       case ISSUER_DELETED -> new IssuerCommand.DeleteIssuer();
       case POLICY_WRITTEN -> new PolicyCommand.WritePolicy(OptionalLong.of(0));
@@ -150,7 +150,7 @@ final class Examples {
       case STATE_ROOT_RECORDED -> new LogCommand.RecordStateRoot(Optional.of(new ScrubRange(5, filled(3, 9), 0x1516)));
       case NODE_ERASED -> new NodeEvent.NodeErased("nexus-1", 8);
       case SCOPE_LIMITED -> new ScopeEvent.ScopeLimited(0x0304, TenantSettings.of(TenantSetting.MAX_SECRETS, 0x0506));
-      case SCOPE_COUNTED -> new ScopeEvent.ScopeCounted(0x0304, new Use(5, 6, 0x0708, 0));
+      case SCOPE_COUNTED -> new ScopeEvent.ScopeCounted(0x0304, new Usage(5, 6, 0x0708, 0));
     };
   }
 

@@ -1,6 +1,6 @@
 package io.spike.store.codec;
 
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.tenant.TenantSettings;
 import io.spike.store.tenant.TenantSetting;
 import java.net.URL;
@@ -25,8 +25,8 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Entry;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.issuer.IssuerHead;
 import io.spike.store.node.NodeErasure;
@@ -96,19 +96,19 @@ class GoldenFilesTest {
         Cluster::decode);
     head("head-cluster-4", new Cluster(filled(16, 1), first, null, true, 6, 3, 8, filled(32, 6), filled(32, 7), 9, 10,
         false, 0, List.of(0x0f10L, 0x1112L)), Cluster::encode, Cluster::decode);
-    head("head-tenant", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, Tenant.Life.UNTOUCHED), Tenant::encode,
+    head("head-tenant", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, Tenant.Lifecycle.UNTOUCHED), Tenant::encode,
         Tenant::decode);
-    head("head-tenant-2", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, Tenant.Life.UNTOUCHED), Tenant::encode,
+    head("head-tenant-2", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, Tenant.Lifecycle.UNTOUCHED), Tenant::encode,
         Tenant::decode);
-    head("head-tenant-3", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, new Tenant.Life(new TenantSettings(Map.of(
+    head("head-tenant-3", new Tenant(1, 2, 3, 4, 5, 6, 7, 8, 9, new Tenant.Lifecycle(new TenantSettings(Map.of(
         TenantSetting.SUSPENDED, 1L, TenantSetting.MAX_SECRETS, 0x0a0bL)), 12, 0, 0, 0, Tenant.Holders.NONE)),
         Tenant::encode,
         Tenant::decode);
     head("head-tenant-3-erased", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0,
-        new Tenant.Life(TenantSettings.NONE, 0, 13, 14, 15, Tenant.Holders.NONE)), Tenant::encode, Tenant::decode);
-    head("head-tenant-4", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, new Tenant.Life(TenantSettings.NONE, 0, 0, 0, 0,
+        new Tenant.Lifecycle(TenantSettings.NONE, 0, 13, 14, 15, Tenant.Holders.NONE)), Tenant::encode, Tenant::decode);
+    head("head-tenant-4", new Tenant(1, 2, 3, 4, 5, 6, 7, 0, 0, new Tenant.Lifecycle(TenantSettings.NONE, 0, 0, 0, 0,
         new Tenant.Holders(16, 5, 3))), Tenant::encode, Tenant::decode);
-    head("head-use", new Use(1, 2, 3, 4), Use::encode, Use::decode);
+    head("head-use", new Usage(1, 2, 3, 4), Usage::encode, Usage::decode);
     head("head-secret", new Secret(1, 2, 3, 4, 5, 6, 7, 8, 9,
         List.of(new Secret.Version(3, 10, 11, 0, 0), new Secret.Version(4, 12, 13, 14, 15))), Secret::encode,
         Secret::decode);
@@ -140,8 +140,8 @@ class GoldenFilesTest {
     return new Header(0x0101, 0x0202, 0x0303, 0x0404, kind, Blinded.of(filled(16, 0xa1)), Blinded.of(filled(16, 0xa2)),
         Blinded.of(filled(16, 0xa3)), 0x0505, 0x0606, 0x0707, 0x0808, 0x0909, 0x0a0a, 0x0b0b, 0x0c0c, 0x0d0d, 0x0e0e,
         0x0f0f, 0x1010, List.of(0x1111, 0x1212),
-        List.of(new PartInfo(Part.DESCRIPTOR, 0x140, filled(32, 0xc1)),
-            new PartInfo(Part.REQUEST, 0x80, filled(32, 0xc2))));
+        List.of(new PayloadInfo(PayloadType.DESCRIPTOR, 0x140, filled(32, 0xc1)),
+            new PayloadInfo(PayloadType.REQUEST, 0x80, filled(32, 0xc2))));
   }
 
   /** The file's bytes, or none if it is missing, so that the failing comparison prints the expected content. */

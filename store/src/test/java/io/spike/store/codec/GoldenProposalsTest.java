@@ -17,14 +17,14 @@ import io.spike.store.crypto.Payload;
 import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.log.BatchFrame;
-import io.spike.store.log.LogPart;
+import io.spike.store.log.LogChunk;
 import io.spike.store.metadata.MetadataCommand;
 import io.spike.store.metadata.MetadataFields;
 import io.spike.store.metadata.TokenExpiry;
@@ -40,7 +40,7 @@ import io.spike.store.proposal.LogAtEncryption;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proto.Batch;
 import io.spike.store.proto.Descriptor;
 import io.spike.store.rocks.Change;
@@ -118,12 +118,12 @@ class GoldenProposalsTest {
 
   @Test
   void backupChunksMatchGoldenFiles() throws IOException {
-    for (LogPart part : List.of(
-        new LogPart(filled(32, 1), 2, List.of(Change.put(Family.HEADS, filled(3, 4), filled(2, 5))), new byte[0]),
-        new LogPart(filled(32, 1), 3, List.of(), filled(3, 6)))) {
+    for (LogChunk part : List.of(
+        new LogChunk(filled(32, 1), 2, List.of(Change.put(Family.HEADS, filled(3, 4), filled(2, 5))), new byte[0]),
+        new LogChunk(filled(32, 1), 3, List.of(), filled(3, 6)))) {
       byte[] golden = golden("proposal-part-" + part.number());
       assertThat(hex(part.encode())).isEqualTo(hex(golden));
-      assertThat(LogPart.decode(golden).orElseThrow()).usingRecursiveComparison().isEqualTo(part);
+      assertThat(LogChunk.decode(golden).orElseThrow()).usingRecursiveComparison().isEqualTo(part);
     }
   }
 
@@ -176,7 +176,7 @@ class GoldenProposalsTest {
   }
 
   /** The plaintext of part 2, without salt and padding. */
-  private static byte[] value(Mutation mutation) throws UnopenableException {
+  private static byte[] value(Mutation mutation) throws DecryptionException {
     byte[] cluster = filled(16, 1);
     try (RootKey root = new RootKey(SecretBytes.copyOf(filled(32, 2)), cluster, 1);
         SecretBytes key = SecretBytes.copyOf(filled(32, 3));
@@ -186,10 +186,10 @@ class GoldenProposalsTest {
               new Caller("spiffe://a", "rule", ""), "request", new Encrypter.Bounds(1, 0, 0), List.of(mutation))))
           .orElseThrow();
       EncryptedCommand command = encrypted.commands().getFirst();
-      EncryptedPart part = command.part(Part.VALUE).orElseThrow();
+      EncryptedPayload part = command.payload(PayloadType.VALUE).orElseThrow();
       return Payload.decrypt(keys.payloadKey(mutation.command().kind().subject()),
           new Payload.Context(cluster, 0, command.stream(),
-              mutation.command().kind(), Part.VALUE, encrypted.request(), 0),
+              mutation.command().kind(), PayloadType.VALUE, encrypted.request(), 0),
           part.info().commitment(), part.stored());
     }
   }
@@ -197,11 +197,11 @@ class GoldenProposalsTest {
   private static Proposal proposal(Command command) {
     return new Proposal(0x0101, Blinded.of(filled(16, 0xa1)), Blinded.of(filled(16, 0xa2)), 0x0202, 0x0303, 0x0404,
         0x0505, List.of(new EncryptedCommand(command, Blinded.of(filled(16, 0xa3)), 0x0606, List.of(0x0707, 0x0808),
-            List.of(part(Part.DESCRIPTOR, 3), part(Part.REQUEST, 4)))));
+            List.of(part(PayloadType.DESCRIPTOR, 3), part(PayloadType.REQUEST, 4)))));
   }
 
-  private static EncryptedPart part(Part part, int size) {
-    return new EncryptedPart(new PartInfo(part, size, filled(32, 0xc0 + part.code())),
+  private static EncryptedPayload part(PayloadType part, int size) {
+    return new EncryptedPayload(new PayloadInfo(part, size, filled(32, 0xc0 + part.code())),
         new byte[Payload.STORED_PREFIX + size]);
   }
 

@@ -50,7 +50,7 @@ class GcmStreamTest {
   }
 
   private boolean verifies(byte[] encrypted) throws IOException {
-    return GcmStream.opens(key, trickle(encrypted), encrypted.length);
+    return GcmStream.isAuthentic(key, trickle(encrypted), encrypted.length);
   }
 
   @Test
@@ -81,14 +81,14 @@ class GcmStreamTest {
     }
     try (SecretBytes another = Crypto.randomKey()) {
       byte[] encrypted = encrypted(bytes(100));
-      assertThat(GcmStream.opens(another, trickle(encrypted), encrypted.length)).isFalse();
+      assertThat(GcmStream.isAuthentic(another, trickle(encrypted), encrypted.length)).isFalse();
     }
   }
 
   @Test
   void truncatedStreamThrowsEof() throws IOException {
     byte[] encrypted = encrypted(bytes(100));
-    assertThatThrownBy(() -> GcmStream.opens(key, trickle(encrypted), encrypted.length + 20))
+    assertThatThrownBy(() -> GcmStream.isAuthentic(key, trickle(encrypted), encrypted.length + 20))
         .isInstanceOf(EOFException.class);
     try (InputStream in = GcmStream.decrypt(key, trickle(encrypted), encrypted.length + 20)) {
       assertThatThrownBy(in::readAllBytes).isInstanceOf(EOFException.class);
@@ -113,7 +113,7 @@ class GcmStreamTest {
         assertThat(otherKeys.decrypt(() -> trickle(encrypted), encrypted.length)).isEmpty();
       }
       assertThatThrownBy(() -> Crypto.decrypt(key, NO_AAD, fresh.toByteArray(), 0))
-          .isInstanceOf(UnopenableException.class);
+          .isInstanceOf(DecryptionException.class);
     }
   }
 }

@@ -36,16 +36,16 @@ class HpkeTest {
     assertThat(encrypted).hasSize(32 + TEXT.length + 16).isNotEqualTo(Hpke.encrypt(PUBLIC_KEY, INFO, TEXT));
     try (SecretBytes key = privateKey()) {
       assertThat(Hpke.decrypt(key, INFO, encrypted)).isEqualTo(TEXT);
-      assertThatThrownBy(() -> Hpke.decrypt(key, TEXT, encrypted)).isInstanceOf(UnopenableException.class);
+      assertThatThrownBy(() -> Hpke.decrypt(key, TEXT, encrypted)).isInstanceOf(DecryptionException.class);
       for (int at : new int[]{0, 31, 32, encrypted.length - 1}) {
         byte[] changed = encrypted.clone();
         changed[at] ^= 1;
         assertThatThrownBy(() -> Hpke.decrypt(key, INFO, changed)).as("byte " + at)
-            .isInstanceOf(UnopenableException.class);
+            .isInstanceOf(DecryptionException.class);
       }
-      assertThatThrownBy(() -> Hpke.decrypt(key, INFO, new byte[47])).isInstanceOf(UnopenableException.class);
+      assertThatThrownBy(() -> Hpke.decrypt(key, INFO, new byte[47])).isInstanceOf(DecryptionException.class);
       assertThatThrownBy(() -> Hpke.decrypt(key, INFO, new byte[48])).as("a key of zeros")
-          .isInstanceOf(UnopenableException.class);
+          .isInstanceOf(DecryptionException.class);
     }
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,7 +19,7 @@ class PayloadTest {
   private static final Blinded STREAM = new Blinded(1, 2);
   private static final Blinded REQUEST = new Blinded(3, 4);
   private static final Payload.Context CONTEXT = new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_WRITTEN,
-      Part.VALUE, REQUEST, 0);
+      PayloadType.VALUE, REQUEST, 0);
   private final SecretBytes key = Crypto.randomKey();
   private final byte[] content = "{\"k\":\"v\"}".getBytes(UTF_8);
 
@@ -29,10 +29,10 @@ class PayloadTest {
   }
 
   @Test
-  void payloadDecryptsInItsOwnContext() throws UnopenableException {
+  void payloadDecryptsInItsOwnContext() throws DecryptionException {
     Payload payload = Payload.encrypt(key, 1, CONTEXT, content);
     assertThat(Payload.decrypt(key, CONTEXT, payload.commitment(), payload.stored())).isEqualTo(content);
-    assertThat(Payload.wellFormed(payload.stored(), payload.size())).isTrue();
+    assertThat(Payload.isWellFormed(payload.stored(), payload.size())).isTrue();
   }
 
   /** Tries another cluster, tenant, stream, kind, part, request and ordinal. */
@@ -42,21 +42,21 @@ class PayloadTest {
     byte[] otherCluster = new byte[16];
     otherCluster[15] = 1;
     List<Payload.Context> others = List.of(
-        new Payload.Context(otherCluster, 1, STREAM, EntryKind.SECRET_WRITTEN, Part.VALUE, REQUEST, 0),
-        new Payload.Context(CLUSTER, 2, STREAM, EntryKind.SECRET_WRITTEN, Part.VALUE, REQUEST, 0),
-        new Payload.Context(CLUSTER, 1, new Blinded(1, 3), EntryKind.SECRET_WRITTEN, Part.VALUE, REQUEST, 0),
-        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_DELETED, Part.VALUE, REQUEST, 0),
-        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_WRITTEN, Part.DESCRIPTOR, REQUEST, 0),
-        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_WRITTEN, Part.VALUE, new Blinded(3, 5), 0),
-        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_WRITTEN, Part.VALUE, REQUEST, 1));
+        new Payload.Context(otherCluster, 1, STREAM, EntryKind.SECRET_WRITTEN, PayloadType.VALUE, REQUEST, 0),
+        new Payload.Context(CLUSTER, 2, STREAM, EntryKind.SECRET_WRITTEN, PayloadType.VALUE, REQUEST, 0),
+        new Payload.Context(CLUSTER, 1, new Blinded(1, 3), EntryKind.SECRET_WRITTEN, PayloadType.VALUE, REQUEST, 0),
+        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_DELETED, PayloadType.VALUE, REQUEST, 0),
+        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_WRITTEN, PayloadType.DESCRIPTOR, REQUEST, 0),
+        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_WRITTEN, PayloadType.VALUE, new Blinded(3, 5), 0),
+        new Payload.Context(CLUSTER, 1, STREAM, EntryKind.SECRET_WRITTEN, PayloadType.VALUE, REQUEST, 1));
     for (Payload.Context other : others) {
       assertThatThrownBy(() -> Payload.decrypt(key, other, payload.commitment(), payload.stored()))
-          .isInstanceOf(UnopenableException.class);
+          .isInstanceOf(DecryptionException.class);
     }
   }
 
   @Test
-  void cipherIsReusableAcrossKeysAndFailures() throws UnopenableException {
+  void cipherIsReusableAcrossKeysAndFailures() throws DecryptionException {
     PayloadCipher cipher = new PayloadCipher();
     try (SecretBytes other = Crypto.randomKey()) {
       for (SecretBytes encrypting : List.of(key, other, key)) {
@@ -64,9 +64,9 @@ class PayloadTest {
         assertThat(cipher.decrypt(encrypting, CONTEXT, payload.commitment(), payload.stored())).isEqualTo(content);
         assertThatThrownBy(
             () -> cipher.decrypt(encrypting == key ? other : key, CONTEXT, payload.commitment(), payload.stored()))
-            .isInstanceOf(UnopenableException.class);
+            .isInstanceOf(DecryptionException.class);
         assertThatThrownBy(() -> cipher.decrypt(encrypting, CONTEXT, new byte[32], payload.stored()))
-            .isInstanceOf(UnopenableException.class);
+            .isInstanceOf(DecryptionException.class);
       }
     }
   }
@@ -76,10 +76,10 @@ class PayloadTest {
     Payload honest = Payload.encrypt(key, 1, CONTEXT, content);
     Payload forged = Payload.encrypt(key, 1, CONTEXT, content);
     assertThatThrownBy(() -> Payload.decrypt(key, CONTEXT, honest.commitment(), forged.stored()))
-        .isInstanceOf(UnopenableException.class).hasMessageContaining("commitment");
-    Payload clear = Payload.clear(Part.KEYS, content);
-    assertThatThrownBy(() -> Payload.openClear(Part.REQUEST, clear.commitment(), clear.stored()))
-        .isInstanceOf(UnopenableException.class).hasMessageContaining("commitment");
+        .isInstanceOf(DecryptionException.class).hasMessageContaining("commitment");
+    Payload clear = Payload.clear(PayloadType.KEYS, content);
+    assertThatThrownBy(() -> Payload.openClear(PayloadType.REQUEST, clear.commitment(), clear.stored()))
+        .isInstanceOf(DecryptionException.class).hasMessageContaining("commitment");
   }
 
   @Test
@@ -101,7 +101,7 @@ class PayloadTest {
   @Test
   void truncatedPayloadIsMalformed() {
     Payload payload = Payload.encrypt(key, 1, CONTEXT, content);
-    assertThat(Payload.wellFormed(new byte[0], 0)).isFalse();
-    assertThat(Payload.wellFormed(payload.stored(), payload.size() + 64)).isFalse();
+    assertThat(Payload.isWellFormed(new byte[0], 0)).isFalse();
+    assertThat(Payload.isWellFormed(payload.stored(), payload.size() + 64)).isFalse();
   }
 }

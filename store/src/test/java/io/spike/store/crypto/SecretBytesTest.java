@@ -142,7 +142,7 @@ class SecretBytesTest {
     new SecretBytes(memory, new byte[1 << 20]).close();
     assertThat(memory.mappedBytes()).isZero();
     assertThatIllegalStateException()
-        .isThrownBy(() -> memory.take(Math.toIntExact(LockedMemory.MAX_BYTES) + 1))
+        .isThrownBy(() -> memory.allocate(Math.toIntExact(LockedMemory.MAX_BYTES) + 1))
         .withMessageContaining("keys in memory exceed the limit");
   }
 

@@ -47,7 +47,7 @@ class FileTreesTest {
   void crashWhileWritingNewTreeKeepsOldOne() throws IOException {
     createTree(live, "before");
     createTree(next, "half");
-    FileTrees.settle(live);
+    FileTrees.recoverExchange(live);
     assertOnlyLiveRemains("before");
   }
 
@@ -55,14 +55,14 @@ class FileTreesTest {
   void crashBetweenRenamesKeepsNewTree() throws IOException {
     createTree(old, "before");
     createTree(next, "after");
-    FileTrees.settle(live);
+    FileTrees.recoverExchange(live);
     assertOnlyLiveRemains("after");
   }
 
   @Test
   void loneOldTreeIsRestored() throws IOException {
     createTree(old, "before");
-    FileTrees.settle(live);
+    FileTrees.recoverExchange(live);
     assertOnlyLiveRemains("before");
   }
 
@@ -70,14 +70,14 @@ class FileTreesTest {
   void crashBeforeDeletingOldTreeKeepsNewOne() throws IOException {
     createTree(live, "after");
     createTree(old, "before");
-    FileTrees.settle(live);
+    FileTrees.recoverExchange(live);
     assertOnlyLiveRemains("after");
   }
 
   @Test
   void lonePartialNewTreeIsDeleted() throws IOException {
     createTree(next, "half");
-    FileTrees.settle(live);
+    FileTrees.recoverExchange(live);
     try (Stream<Path> files = Files.list(root)) {
       assertThat(files).isEmpty();
     }

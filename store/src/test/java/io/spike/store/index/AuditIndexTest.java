@@ -7,7 +7,7 @@ import io.spike.store.audit.AccessRecord;
 import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.DenialMutation;
 import io.spike.store.audit.RetentionHead.Records;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.projection.ProjectionProgress.State;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.rocks.SortedRows;
@@ -93,11 +93,11 @@ class AuditIndexTest {
   private List<String> query(AuditFilter filter) throws InterruptedException {
     awaitIndex();
     List<String> found = new ArrayList<>();
-    Indexed.@Nullable Place after = null;
+    IndexedRecord.@Nullable Position after = null;
     do {
       // Two per page, so that each result spans several walks.
-      after = index.read().walk(filter, after, 2, record -> found.add(record.what().operation() + " "
-          + record.what().path() + " " + record.what().version()));
+      after = index.read().scan(filter, after, 2, record -> found.add(record.access().operation() + " "
+          + record.access().path() + " " + record.access().version()));
     } while (after != null);
     return found;
   }
@@ -183,8 +183,8 @@ class AuditIndexTest {
     recordAccesses(0, read(APP, "db", 1, 8));
     for (int i = 0; i < 2; i++) {
       awaitIndex();
-      assertThat(index.read().usesOf("db")).extracting(use -> use.newest().what().actor() + use.count() + " "
-          + use.first() + " " + (use.newest().isRead() ? use.newest().place().time() : 0))
+      assertThat(index.read().usesOf("db")).extracting(use -> use.newest().access().actor() + use.count() + " "
+          + use.first() + " " + (use.newest().isRead() ? use.newest().position().time() : 0))
           .containsExactlyInAnyOrder(APP + "3 5 9", OTHER + "1 7 7",
               StoreFixture.ALICE.spiffeId() + "1 " + written + " 0");
       assertThat(index.read().uses(filter(null, APP, "", ""), null, 100).uses()).extracting(SummedUse::count)
@@ -252,7 +252,7 @@ class AuditIndexTest {
   }
 
   private void catchUp() {
-    index.take(f.store.log().withParts(index.position() + 1, f.store.state().sequence()));
+    index.apply(f.store.log().withPayloads(index.position() + 1, f.store.state().sequence()));
   }
 
   private boolean isOnDisk(SortedRows.Row row) throws IOException {
@@ -304,7 +304,7 @@ class AuditIndexTest {
     f.accept(f.encrypt(pepsi, Mutation.of("pepsi", new AuditEvent.RetentionChanged(30, 0))));
     f.clock += Duration.ofDays(31).toNanos();
     f.put(0, "other", "{}");
-    f.accept(f.store.expired().propose(new ExpiredRecords.Place(pepsi, Records.ANSWERS), List.of(entry),
+    f.accept(f.store.expired().propose(new ExpiredRecords.Category(pepsi, Records.ANSWERS), List.of(entry),
         StoreFixture.ALICE));
   }
 
@@ -331,14 +331,14 @@ class AuditIndexTest {
     awaitIndex();
     assertThat(query(filter(pepsi, OTHER, "", ""))).hasSize(1);
     List<String> missing = new ArrayList<>();
-    index.read().walk(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
-        record -> missing.add(record.what().count() + " " + record.what().path()));
+    index.read().scan(new AuditFilter(pepsi, "", "", "", "", "missing", "", "", "", 0, 0, 0, 0), null, 100,
+        record -> missing.add(record.access().count() + " " + record.access().path()));
     assertThat(missing).containsExactly("3 answers 3 to 5 of nexus-1");
-    List<Indexed> gaps = new ArrayList<>();
+    List<IndexedRecord> gaps = new ArrayList<>();
     index.read().gaps(f.clock + 1, gaps::add);
     assertThat(gaps).isEmpty();
     index.read().gaps(0, gaps::add);
-    assertThat(gaps).extracting(Indexed::tenant).containsExactly(pepsi);
+    assertThat(gaps).extracting(IndexedRecord::tenant).containsExactly(pepsi);
   }
 
   @Test
@@ -376,9 +376,9 @@ class AuditIndexTest {
   /** The timestamps of the matching reads at this page size, excluding the fixture's own entries. */
   private List<Long> times(AuditFilter filter, int page) {
     List<Long> times = new ArrayList<>();
-    Indexed.@Nullable Place after = null;
+    IndexedRecord.@Nullable Position after = null;
     do {
-      after = index.read().walk(filter, after, page, record -> !record.isRead() || times.add(record.what().time()));
+      after = index.read().scan(filter, after, page, record -> !record.isRead() || times.add(record.access().time()));
     } while (after != null);
     return times;
   }
@@ -400,17 +400,17 @@ class AuditIndexTest {
     ExpiredRecords expired = f.store.expired();
     long end = expired.end(f.store.state(), 30);
     assertThat(end).isLessThan(kept);
-    var due = expired.find(expired.metadata(), 30, 0, end);
-    assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Place(pepsi, Records.ANSWERS), List.of(old)));
+    var due = expired.find(expired.retentionDays(), 30, 0, end);
+    assertThat(due).isEqualTo(Map.of(new ExpiredRecords.Category(pepsi, Records.ANSWERS), List.of(old)));
     f.accept(expired.propose(due.keySet().iterator().next(), List.of(old), StoreFixture.ALICE));
 
     assertThat(query(filter(pepsi, "", "", "tenants/pepsi/db/"))).containsExactlyInAnyOrder(
         "secret put tenants/pepsi/db/a 0",
         "secret get tenants/pepsi/db/a 1");
     assertThat(query(filter(null, OTHER, "", ""))).isEmpty();
-    assertThat(f.store.log().holds(old, Part.VALUE)).isFalse();
+    assertThat(f.store.log().hasPayload(old, PayloadType.VALUE)).isFalse();
     assertThat(f.store.log().requireEntry(old).event()).isInstanceOf(AuditEvent.AccessRecorded.class);
-    assertThat(expired.find(expired.metadata(), 30, 0, end)).isEmpty();
+    assertThat(expired.find(expired.retentionDays(), 30, 0, end)).isEmpty();
   }
 
   @Test
@@ -449,7 +449,7 @@ class AuditIndexTest {
     index = f.store.auditIndex(directory.resolve("audit"));
     while (index.position() < f.store.state().sequence()) {
       try {
-        index.take(f.store.log().withParts(index.position() + 1, f.store.state().sequence()));
+        index.apply(f.store.log().withPayloads(index.position() + 1, f.store.state().sequence()));
       } catch (UncheckedIOException e) {
         assertThat(index.isDamaged()).isTrue();
       }

@@ -182,7 +182,7 @@ class CrashRecoveryIT {
       while (next < source.raftLog.size()) {
         switch (random.nextInt(12)) {
           case 0 -> snapshot();
-          case 1 -> store.log().dropRemoved();
+          case 1 -> store.log().purgeRemoved();
           case 2 -> {
             store.close();
             store = open();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.spike.store.EventStore;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.files.FileTrees;
 import io.spike.store.proposal.Mutation;
 import io.spike.store.secret.SecretCommand;
@@ -168,12 +168,12 @@ class DamagedFilesIT {
     sum.update(state.root());
     for (long sequence = 1; sequence <= state.sequence(); sequence++) {
       sum.update(log.stored(sequence).orElseThrow());
-      for (Part part : Part.values()) {
+      for (PayloadType part : PayloadType.values()) {
         log.payload(sequence, part).ifPresent(sum::update);
       }
     }
-    for (int share = 0; share < LogStore.SHARES; share++) {
-      log.named(0, share, sequence -> sum.update(Long.toString(sequence).getBytes(StandardCharsets.UTF_8)));
+    for (int share = 0; share < LogStore.PARTITIONS; share++) {
+      log.forEachFirstEntry(0, share, sequence -> sum.update(Long.toString(sequence).getBytes(StandardCharsets.UTF_8)));
     }
     sum.update(log.tree().root(state.sequence()));
     return HexFormat.of().formatHex(sum.digest());

@@ -125,7 +125,7 @@ class GrowthIT {
       for (Map.Entry<byte[], byte[]> each : of(family).tailMap(from, true).entrySet()) {
         read++;
         if (!Arrays.equals(each.getKey(), 0, Math.min(prefix.length, each.getKey().length), prefix, 0, prefix.length)
-            || !row.take(each.getKey(), each.getValue())) {
+            || !row.visit(each.getKey(), each.getValue())) {
           return;
         }
       }

@@ -12,8 +12,8 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.log.Replica.RaftPosition;
 import io.spike.store.policy.ActivePolicy;
 import io.spike.store.policy.PatternForm;
@@ -24,7 +24,7 @@ import io.spike.store.proposal.Mutation;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.secret.PruneDecider;
 import io.spike.store.testing.StoreFixture;
 import java.io.IOException;
@@ -125,10 +125,10 @@ class HostileEntriesIT {
         EventStore store = EventStore.open(directory.resolve("faulty"))) {
       Proposal valid = ProposalReader.decode(ByteString.copyFrom(f.initializeProposal())).orElseThrow();
       EncryptedCommand command = valid.commands().getFirst();
-      Payload none = Payload.clear(Part.KEYS, WrappedKey.encode(List.of()));
+      Payload none = Payload.clear(PayloadType.KEYS, WrappedKey.encode(List.of()));
       EncryptedCommand faulty = new EncryptedCommand(command.command(), command.stream(), 1, List.of(),
-          List.of(command.part(Part.DESCRIPTOR).orElseThrow(),
-              new EncryptedPart(new PartInfo(Part.KEYS, none.size(), none.commitment()), none.stored())));
+          List.of(command.payload(PayloadType.DESCRIPTOR).orElseThrow(),
+              new EncryptedPayload(new PayloadInfo(PayloadType.KEYS, none.size(), none.commitment()), none.stored())));
       store.replica().apply(new RaftPosition(1, 0), BatchFrame.encode(f.clock,
           List.of(new Proposal(0, valid.actor(), valid.request(), 0, 0, 0, 1, List.of(faulty)).encode())));
       assertThatThrownBy(() -> f.unseal(store)).isInstanceOf(IllegalStateException.class)

@@ -19,18 +19,18 @@ import io.spike.store.crypto.RootKey;
 import io.spike.store.crypto.RootKeys;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.TenantKeys;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.entry.PayloadKey;
 import io.spike.store.entry.ScrubRange;
 import io.spike.store.entry.Subject;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
@@ -44,7 +44,7 @@ import io.spike.store.projection.KeyRing;
 import io.spike.store.projection.SkippedEntries;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proto.Descriptor;
 import io.spike.store.proto.Value;
@@ -174,7 +174,7 @@ final class HostileProposals implements AutoCloseable {
       case SECRET_IMPORTED ->
         new SecretCommand.ImportSecret(random.nextBoolean() ? Long.MAX_VALUE : 1 + random.nextInt(9),
             Long.MAX_VALUE, 1, 1 + random.nextInt(3));
-      case NOTE_WRITTEN -> new MetadataCommand.WriteNote(random.nextBoolean() ? 0 : -1);
+      case NOTE_WRITTEN -> new MetadataCommand.WriteMetadata(random.nextBoolean() ? 0 : -1);
       case POLICY_WRITTEN -> new PolicyCommand.WritePolicy(OptionalLong.empty());
       case POLICY_DELETED -> new PolicyCommand.DeletePolicy(OptionalLong.empty());
       case ACCESS_DENIED -> new AuditEvent.AccessDenied("", -1, Long.MAX_VALUE, Long.MIN_VALUE);
@@ -193,7 +193,7 @@ final class HostileProposals implements AutoCloseable {
       case SCOPE_LIMITED ->
         new ScopeEvent.ScopeLimited(1 + random.nextInt(2), TenantSettings.of(TenantSetting.MAX_BYTES, 1));
       case SCOPE_COUNTED ->
-        new ScopeEvent.ScopeCounted(1 + random.nextInt(2), new Use(Long.MAX_VALUE, Long.MAX_VALUE, 1, 0));
+        new ScopeEvent.ScopeCounted(1 + random.nextInt(2), new Usage(Long.MAX_VALUE, Long.MAX_VALUE, 1, 0));
     };
   }
 
@@ -246,9 +246,9 @@ final class HostileProposals implements AutoCloseable {
   private List<WrappedKey> rowOf(long sequence) {
     try {
       Header header = store.log().requireEntry(sequence).header();
-      return WrappedKey.decode(Payload.openClear(Part.KEYS, header.part(Part.KEYS).orElseThrow().commitment(),
-          store.log().payload(sequence, Part.KEYS).orElseThrow()));
-    } catch (UnopenableException e) {
+      return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, header.payload(PayloadType.KEYS).orElseThrow().commitment(),
+          store.log().payload(sequence, PayloadType.KEYS).orElseThrow()));
+    } catch (DecryptionException e) {
       throw new AssertionError(e);
     }
   }
@@ -257,19 +257,19 @@ final class HostileProposals implements AutoCloseable {
   private Command reencrypt() {
     Tenant tenant = tenant();
     long upTo = Math.min(tenant.rotated(), tenant.reencrypted() + TenantKeyDecider.MAX_ENTRIES);
-    List<TenantCommand.EncryptAnew.Renewed> renewed = new ArrayList<>();
+    List<TenantCommand.Reencrypt.Replacement> renewed = new ArrayList<>();
     for (long sequence = tenant.reencrypted() + 1; sequence <= upTo; sequence++) {
       Header header = store.log().requireEntry(sequence).header();
-      for (PartInfo info : header.parts()) {
-        if (header.tenant() == target && TenantKeyDecider.isEncrypted(info.part())
-            && store.log().payload(sequence, info.part()).filter(p -> Payload.epoch(p) != tenant.keyEpoch())
+      for (PayloadInfo info : header.payloads()) {
+        if (header.tenant() == target && TenantKeyDecider.isEncrypted(info.type())
+            && store.log().payload(sequence, info.type()).filter(p -> Payload.epoch(p) != tenant.keyEpoch())
                 .isPresent()) {
-          renewed.add(new TenantCommand.EncryptAnew.Renewed(new PayloadKey(sequence, info.part()),
-              garbage(info.part(), info.size(), tenant.keyEpoch()).stored()));
+          renewed.add(new TenantCommand.Reencrypt.Replacement(new PayloadKey(sequence, info.type()),
+              garbage(info.type(), info.size(), tenant.keyEpoch()).stored()));
         }
       }
     }
-    return new TenantCommand.EncryptAnew(target, tenant.keyEpoch(), upTo, renewed);
+    return new TenantCommand.Reencrypt(target, tenant.keyEpoch(), upTo, renewed);
   }
 
   private EncryptedCommand encrypted(EntryKind requested, TenantKeys of, Blinded request, int ordinal) {
@@ -283,9 +283,9 @@ final class HostileProposals implements AutoCloseable {
     int epoch = keyless
         ? 0
         : Optional.ofNullable(store.state().tenants().get(of.tenant())).map(Tenant::keyEpoch).orElse(1);
-    Payload.Context context = new Payload.Context(cluster().clusterId(), of.tenant(), stream, kind, Part.DESCRIPTOR,
+    Payload.Context context = new Payload.Context(cluster().clusterId(), of.tenant(), stream, kind, PayloadType.DESCRIPTOR,
         request, ordinal);
-    List<EncryptedPart> parts = new ArrayList<>();
+    List<EncryptedPayload> parts = new ArrayList<>();
     if (!keyless) {
       String claimed = switch (random.nextInt(4)) {
         case 0 -> falseName;
@@ -296,15 +296,15 @@ final class HostileProposals implements AutoCloseable {
     }
     if (kind == EntryKind.SECRET_WRITTEN || kind == EntryKind.SECRET_IMPORTED || kind == EntryKind.POLICY_WRITTEN
         || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN || kind == EntryKind.ISSUER_WRITTEN) {
-      parts.add(part(of, epoch, new Payload.Context(context.clusterId(), of.tenant(), stream, kind, Part.VALUE, request,
+      parts.add(part(of, epoch, new Payload.Context(context.clusterId(), of.tenant(), stream, kind, PayloadType.VALUE, request,
           ordinal), value()));
     }
     List<WrappedKey> attached = keysFor(command);
     if (!attached.isEmpty()) {
-      parts.add(clear(Part.KEYS, WrappedKey.encode(attached)));
+      parts.add(clear(PayloadType.KEYS, WrappedKey.encode(attached)));
     }
     if (!kind.control() && ordinal == 0) {
-      parts.add(clear(Part.REQUEST, bytes(random.nextInt(40))));
+      parts.add(clear(PayloadType.REQUEST, bytes(random.nextInt(40))));
     }
     // Existing scopes, duplicates and unknown scopes.
     List<Integer> scopes = kind.subject() == Subject.SECRET
@@ -363,12 +363,12 @@ final class HostileProposals implements AutoCloseable {
       case ClusterEvent.RootRotationClosed _ -> List.of(key(WrappedKey.Type.SHARE_SET, 0, 0, current));
       case ClusterEvent.KeysRewrapped c -> c.entries().stream().flatMap(entry -> rowOf(entry).stream())
           .map(key -> key(key.type(), key.tenant(), key.keyEpoch(), current)).toList();
-      case TenantCommand.MoveKeys c -> store.log().payload(c.moved().entries().getFirst(), Part.KEYS).isEmpty()
+      case TenantCommand.MoveKeys c -> store.log().payload(c.moved().entries().getFirst(), PayloadType.KEYS).isEmpty()
           ? List.of()
           : rowOf(c.moved().entries().getFirst()).stream().map(key -> key.tenant() == target
               ? new WrappedKey(key.type(), target, key.keyEpoch(), key.rootEpoch(), bytes(88))
               : key).toList();
-      case TenantEvent.TenantKeyRetired c -> store.log().payload(c.entry(), Part.KEYS).isEmpty()
+      case TenantEvent.TenantKeyRetired c -> store.log().payload(c.entry(), PayloadType.KEYS).isEmpty()
           ? List.of()
           : rowOf(c.entry()).stream().filter(key -> !TenantKeyDecider.isKey(key, target, c.epoch())).toList();
       default -> List.of();
@@ -399,25 +399,25 @@ final class HostileProposals implements AutoCloseable {
   }
 
   /** A correctly encrypted part, or garbage. */
-  private EncryptedPart part(TenantKeys of, int epoch, Payload.Context context, byte[] content) {
+  private EncryptedPayload part(TenantKeys of, int epoch, Payload.Context context, byte[] content) {
     if (random.nextInt(3) == 0 || of.epoch() != epoch) {
-      Payload garbage = garbage(context.part(), PartInfo.COMMITMENT, epoch);
-      return new EncryptedPart(new PartInfo(context.part(), garbage.size(), garbage.commitment()), garbage.stored());
+      Payload garbage = garbage(context.type(), PayloadInfo.COMMITMENT, epoch);
+      return new EncryptedPayload(new PayloadInfo(context.type(), garbage.size(), garbage.commitment()), garbage.stored());
     }
     Payload encrypted = Payload.encrypt(of.payloadKey(context.kind().subject()), epoch, context, content);
-    return new EncryptedPart(new PartInfo(context.part(), encrypted.size(), encrypted.commitment()),
+    return new EncryptedPayload(new PayloadInfo(context.type(), encrypted.size(), encrypted.commitment()),
         encrypted.stored());
   }
 
-  private Payload garbage(Part part, int size, int epoch) {
+  private Payload garbage(PayloadType part, int size, int epoch) {
     byte[] stored = bytes(Payload.STORED_PREFIX + Crypto.NONCE + size + Crypto.TAG);
     ByteBuffer.wrap(stored).put((byte) Payload.AES_256_GCM).putInt(epoch);
-    return new Payload(size, bytes(PartInfo.COMMITMENT), stored);
+    return new Payload(size, bytes(PayloadInfo.COMMITMENT), stored);
   }
 
-  private static EncryptedPart clear(Part part, byte[] content) {
+  private static EncryptedPayload clear(PayloadType part, byte[] content) {
     Payload payload = Payload.clear(part, content);
-    return new EncryptedPart(new PartInfo(part, payload.size(), payload.commitment()), payload.stored());
+    return new EncryptedPayload(new PayloadInfo(part, payload.size(), payload.commitment()), payload.stored());
   }
 
   private byte[] bytes(int length) {

@@ -4,7 +4,7 @@ import static io.spike.store.testing.StoreFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.store.EventStore;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Refusal;
@@ -131,12 +131,12 @@ class Invariant04ExactlyOnceTest {
       }
       f.clock += 21 * MINUTE;
       f.accept(f.encrypt(0, "one", write("a", "{}")));
-      assertThat(f.store.log().payload(first + 63, Part.REQUEST)).isEmpty();
-      assertThat(f.store.log().payload(first + 64, Part.REQUEST)).isPresent();
-      assertThat(f.store.log().payload(first, Part.DESCRIPTOR)).isPresent();
+      assertThat(f.store.log().payload(first + 63, PayloadType.REQUEST)).isEmpty();
+      assertThat(f.store.log().payload(first + 64, PayloadType.REQUEST)).isPresent();
+      assertThat(f.store.log().payload(first, PayloadType.DESCRIPTOR)).isPresent();
       f.accept(f.encrypt(0, "two", write("a", "{}")));
-      assertThat(f.store.log().payload(first + 99, Part.REQUEST)).isEmpty();
-      assertThat(f.store.log().payload(first + 100, Part.REQUEST)).isPresent();
+      assertThat(f.store.log().payload(first + 99, PayloadType.REQUEST)).isEmpty();
+      assertThat(f.store.log().payload(first + 100, PayloadType.REQUEST)).isPresent();
       // An expired ID can be reused, because no earlier proposal with it is still valid.
       assertThat(f.accept(f.encrypt(0, "old-0", write("other", "{}"))).repeated()).isFalse();
     }
@@ -151,9 +151,9 @@ class Invariant04ExactlyOnceTest {
       byte[] refused = f.encrypt(0, "mixed", write("a", "{}"),
           Mutation.of("missing", new SecretCommand.DeleteVersions(List.of())));
       f.apply(refused);
-      assertThat(f.store.log().payload(first, Part.REQUEST)).isPresent();
+      assertThat(f.store.log().payload(first, PayloadType.REQUEST)).isPresent();
       f.put(0, "a", "{}");
-      assertThat(f.store.log().payload(first, Part.REQUEST)).isEmpty();
+      assertThat(f.store.log().payload(first, PayloadType.REQUEST)).isEmpty();
     }
   }
 

@@ -15,8 +15,8 @@ import io.spike.store.crypto.WrappedKey;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Event;
-import io.spike.store.entry.Part;
-import io.spike.store.entry.PartInfo;
+import io.spike.store.entry.PayloadType;
+import io.spike.store.entry.PayloadInfo;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.node.NodeErasure;
 import io.spike.store.node.NodeEvent;
@@ -25,7 +25,7 @@ import io.spike.store.policy.PolicyCommand;
 import io.spike.store.proposal.Command;
 import io.spike.store.proposal.Outcome;
 import io.spike.store.proposal.Proposal.EncryptedCommand;
-import io.spike.store.proposal.Proposal.EncryptedPart;
+import io.spike.store.proposal.Proposal.EncryptedPayload;
 import io.spike.store.proposal.Proposal;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.rocks.Family;
@@ -55,7 +55,7 @@ final class Scenario {
   private final Window window = new Window((family, prefix, from, row) -> {
     for (Map.Entry<byte[], byte[]> e : rows(family).tailMap(from, true).entrySet()) {
       if (!Arrays.equals(e.getKey(), 0, Math.min(prefix.length, e.getKey().length), prefix, 0, prefix.length)
-          || !row.take(e.getKey(), e.getValue())) {
+          || !row.visit(e.getKey(), e.getValue())) {
         return;
       }
     }
@@ -115,7 +115,7 @@ final class Scenario {
   Scenario propose(byte[] proposal) {
     window.begin();
     Transaction batch = new Transaction((family, key) -> rows(family).get(key),
-        (family, _, _, row) -> rows(family).forEach(row::take));
+        (family, _, _, row) -> rows(family).forEach(row::visit));
     Applier applier = new Applier(newest, state, clock, window, batch);
     clock += 1000;
     last = applier.apply(ProposalReader.decode(ByteString.copyFrom(proposal)));
@@ -174,33 +174,33 @@ final class Scenario {
 
   private EncryptedCommand encrypted(Command command, boolean first) {
     EntryKind kind = command.kind();
-    List<EncryptedPart> parts = new ArrayList<>();
+    List<EncryptedPayload> parts = new ArrayList<>();
     boolean keyless = kind == EntryKind.NODE_ERASED || kind == EntryKind.STATE_ROOT_RECORDED;
     if (!keyless) {
-      parts.add(opaque(Part.DESCRIPTOR));
+      parts.add(opaque(PayloadType.DESCRIPTOR));
     }
     if (kind == EntryKind.SECRET_WRITTEN || kind == EntryKind.SECRET_IMPORTED || kind == EntryKind.POLICY_WRITTEN
         || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN || kind == EntryKind.ISSUER_WRITTEN) {
-      parts.add(opaque(Part.VALUE));
+      parts.add(opaque(PayloadType.VALUE));
     }
     if (kind == EntryKind.INITIALIZED || kind == EntryKind.TENANT_KEY_ROTATED) {
-      parts.add(clear(Part.KEYS, new byte[2]));
+      parts.add(clear(PayloadType.KEYS, new byte[2]));
     }
     if (command instanceof TenantEvent.TenantCreated c) {
-      parts.add(clear(Part.KEYS, WrappedKey.encode(TenantDecider.FIRST_KEYS.stream().map(type -> new WrappedKey(type,
+      parts.add(clear(PayloadType.KEYS, WrappedKey.encode(TenantDecider.FIRST_KEYS.stream().map(type -> new WrappedKey(type,
           c.number(), type == WrappedKey.Type.NAME ? 0 : 1, 1, new byte[60])).toList())));
     }
     if (command instanceof TenantEvent.CipherKeyImported c) {
-      parts.add(clear(Part.KEYS, WrappedKey.encode(
+      parts.add(clear(PayloadType.KEYS, WrappedKey.encode(
           List.of(new WrappedKey(WrappedKey.Type.IMPORTED_CIPHER, c.tenant(), 0, 1, new byte[60])))));
     }
     if (command instanceof TenantCommand.RotateCipherKey c) {
       Tenant tenant = state.tenants().get(c.tenant());
-      parts.add(clear(Part.KEYS, WrappedKey.encode(List.of(new WrappedKey(WrappedKey.Type.CIPHER, c.tenant(),
+      parts.add(clear(PayloadType.KEYS, WrappedKey.encode(List.of(new WrappedKey(WrappedKey.Type.CIPHER, c.tenant(),
           tenant == null ? 1 : tenant.cipherEpoch() + 1, 1, new byte[60])))));
     }
     if (!kind.control() && first) {
-      parts.add(clear(Part.REQUEST, new byte[32]));
+      parts.add(clear(PayloadType.REQUEST, new byte[32]));
     }
     return new EncryptedCommand(command, stream(command), keyless ? 0 : 1, List.of(), parts);
   }
@@ -214,7 +214,7 @@ final class Scenario {
       case AuditEvent.RetentionChanged _,AuditEvent.RecordsRemoved _ -> RetentionHead.STREAM;
       case TenantEvent.TenantCreated c -> new Blinded(3, c.number());
       case TenantCommand.RotateTenantKey c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
-      case TenantCommand.EncryptAnew c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
+      case TenantCommand.Reencrypt c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
       case TenantEvent.TenantKeyRetired c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
       case TenantEvent.CipherKeyImported c -> c.tenant() == 0 ? Blinded.NONE : new Blinded(3, c.tenant());
       case TenantCommand.MoveKeys c -> new Blinded(3, c.moved().tenant());
@@ -229,15 +229,15 @@ final class Scenario {
   }
 
   /** A part that no key can decrypt, because deciders must not need its content. */
-  private static EncryptedPart opaque(Part part) {
+  private static EncryptedPayload opaque(PayloadType part) {
     int size = 64;
     byte[] stored = ByteBuffer.allocate(1 + 4 + 12 + size + 16).put((byte) Payload.AES_256_GCM).putInt(1).array();
-    return new EncryptedPart(new PartInfo(part, size, new byte[32]), stored);
+    return new EncryptedPayload(new PayloadInfo(part, size, new byte[32]), stored);
   }
 
-  private static EncryptedPart clear(Part part, byte[] content) {
+  private static EncryptedPayload clear(PayloadType part, byte[] content) {
     Payload payload = Payload.clear(part, content);
-    return new EncryptedPart(new PartInfo(part, payload.size(), payload.commitment()), payload.stored());
+    return new EncryptedPayload(new PayloadInfo(part, payload.size(), payload.commitment()), payload.stored());
   }
 
   static ClusterEvent.Initialized initialize() {

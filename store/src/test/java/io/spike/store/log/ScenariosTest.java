@@ -15,7 +15,7 @@ import io.spike.store.cluster.NewerLogException;
 import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Event;
 import io.spike.store.entry.KeySource;
-import io.spike.store.entry.Part;
+import io.spike.store.entry.PayloadType;
 import io.spike.store.issuer.IssuerCommand;
 import io.spike.store.issuer.IssuerEvent;
 import io.spike.store.node.NodeEvent;
@@ -73,9 +73,9 @@ class ScenariosTest {
   @Test
   void metadataWriteRequiresCurrentRevision() {
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3))
-        .when(new MetadataCommand.WriteNote(1)).thenRefused(new Refusal.VersionConflict(0))
-        .when(new MetadataCommand.WriteNote(0)).then(new MetadataEvent.NoteWritten())
-        .when(new MetadataCommand.WriteNote(0)).thenRefused(new Refusal.VersionConflict(5));
+        .when(new MetadataCommand.WriteMetadata(1)).thenRefused(new Refusal.VersionConflict(0))
+        .when(new MetadataCommand.WriteMetadata(0)).then(new MetadataEvent.MetadataWritten())
+        .when(new MetadataCommand.WriteMetadata(0)).thenRefused(new Refusal.VersionConflict(5));
   }
 
   @Test
@@ -334,8 +334,8 @@ class ScenariosTest {
     Proposal second = scenario.proposal(List.of(new TenantEvent.TenantCreated(2)));
     EncryptedCommand created = first.commands().getFirst();
     EncryptedCommand foreign = new EncryptedCommand(created.command(), created.stream(), created.keyEpoch(), List.of(),
-        List.of(created.part(Part.DESCRIPTOR).orElseThrow(),
-            second.commands().getFirst().part(Part.KEYS).orElseThrow(), created.part(Part.REQUEST).orElseThrow()));
+        List.of(created.payload(PayloadType.DESCRIPTOR).orElseThrow(),
+            second.commands().getFirst().payload(PayloadType.KEYS).orElseThrow(), created.payload(PayloadType.REQUEST).orElseThrow()));
     scenario.propose(new Proposal(0, first.actor(), first.request(), first.validUntil(), first.tenantAuthorization(),
         first.systemAuthorization(), 1, List.of(foreign))).thenRefused(new Refusal.Malformed());
   }
@@ -558,7 +558,7 @@ class ScenariosTest {
     scenario.propose(new Proposal(0, proposal.actor(), proposal.request(), proposal.validUntil(),
         proposal.tenantAuthorization(), proposal.systemAuthorization(), 1,
         List.of(new Proposal.EncryptedCommand(command.command(), command.stream(), 2, command.scopes(),
-            command.parts()))))
+            command.payloads()))))
         .thenRefused(new Refusal.Malformed());
   }
 

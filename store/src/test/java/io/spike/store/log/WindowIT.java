@@ -68,7 +68,7 @@ class WindowIT {
   private static Window window(TreeMap<byte[], byte[]> rows) {
     return new Window((_, _, from, row) -> {
       for (Map.Entry<byte[], byte[]> entry : new TreeMap<>(rows.tailMap(from, true)).entrySet()) {
-        if (!row.take(entry.getKey(), entry.getValue())) {
+        if (!row.visit(entry.getKey(), entry.getValue())) {
           return;
         }
       }

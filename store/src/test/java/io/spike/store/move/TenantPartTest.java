@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.MovedSecret.State;
 import io.spike.store.policy.PatternForm;
@@ -29,13 +29,13 @@ class TenantPartTest {
       + "08031107000000000000001802282a6a140a0170120f0a035e612412035e62241a01012001720408101009"
       + "7a0e0a067465616d2d6112040812100a";
 
-  private static TenantPart part(long versionNumber, int maxVersions) {
+  private static TenantChunk part(long versionNumber, int maxVersions) {
     MovedSecret secret = new MovedSecret("db/creds", 5, maxVersions, new byte[0],
         List.of(
             new MovedSecret.Version(versionNumber, 6, State.HIDDEN, Optional.of("{\"a\":\"b\"}".getBytes(UTF_8)), 41,
                 "spiffe://a/b"),
             new MovedSecret.Version(versionNumber + 1, 7, State.GONE, Optional.empty(), 42, "")));
-    return new TenantPart(new Origin("key", "head", new LogPosition(1, 43), 8, "acme", new byte[Origin.FILE]), 3, true,
+    return new TenantChunk(new Origin("key", "head", new LogPosition(1, 43), 8, "acme", new byte[Origin.FILE]), 3, true,
         new TenantDescription("enterprise", Map.of("team", "a")), new byte[0], List.of(secret),
         List.of(new MovedPolicy("p", new PolicyText("^a$", "^b$", List.of(Permission.READ), PatternForm.FULL))),
         TenantSettings.of(TenantSetting.MAX_SECRETS, 9),
@@ -43,21 +43,21 @@ class TenantPartTest {
   }
 
   @Test
-  void encodingMatchesGoldenBytes() throws UnopenableException {
+  void encodingMatchesGoldenBytes() throws DecryptionException {
     byte[] encoded = part(2, 10).encode();
     assertThat(HexFormat.of().formatHex(encoded)).isEqualTo(STORED);
-    assertThat(TenantPart.decode(encoded).encode()).isEqualTo(encoded);
+    assertThat(TenantChunk.decode(encoded).encode()).isEqualTo(encoded);
   }
 
   @Test
   void outOfRangeOrDuplicateFieldsAreRejected() {
-    for (TenantPart wrong : List.of(part(0, 10), part(1L << 53, 10), part(2, 0), part(2, 10_001))) {
-      assertThatThrownBy(() -> TenantPart.decode(wrong.encode())).isInstanceOf(UnopenableException.class)
+    for (TenantChunk wrong : List.of(part(0, 10), part(1L << 53, 10), part(2, 0), part(2, 10_001))) {
+      assertThatThrownBy(() -> TenantChunk.decode(wrong.encode())).isInstanceOf(DecryptionException.class)
           .hasMessageEndingWith("it contains a number that is out of range");
     }
-    assertThatThrownBy(() -> TenantPart.decode(new byte[]{1, 2, 3})).isInstanceOf(UnopenableException.class);
+    assertThatThrownBy(() -> TenantChunk.decode(new byte[]{1, 2, 3})).isInstanceOf(DecryptionException.class);
     byte[] twice = HexFormat.of().parseHex(STORED + "7a0e0a067465616d2d6112040812100b");
-    assertThatThrownBy(() -> TenantPart.decode(twice)).isInstanceOf(UnopenableException.class)
+    assertThatThrownBy(() -> TenantChunk.decode(twice)).isInstanceOf(DecryptionException.class)
         .hasMessageEndingWith("it contains duplicate limits for a scope");
   }
 

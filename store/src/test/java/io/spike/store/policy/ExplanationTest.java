@@ -17,7 +17,7 @@ class ExplanationTest {
   }
 
   private static List<String> near(PolicySet set, String path, Permission permission) {
-    return Explanation.of(List.of(set), ALICE, path, permission).near().stream()
+    return Explanation.of(List.of(set), ALICE, path, permission).nearMisses().stream()
         .map(near -> near.policy().name() + " " + near.missing()).toList();
   }
 
@@ -47,7 +47,7 @@ class ExplanationTest {
     Explanation allowed = Explanation.of(List.of(system, tenant), ALICE, "tenants/pepsi/db", Permission.READ);
     assertThat(allowed.allowing().map(ActivePolicy::name)).contains("own");
     Explanation denied = Explanation.of(List.of(system, tenant), ALICE, "tenants/pepsi/db", Permission.WRITE);
-    assertThat(denied.near().stream().map(near -> near.policy().name())).containsExactly("own");
+    assertThat(denied.nearMisses().stream().map(near -> near.policy().name())).containsExactly("own");
   }
 
   @Test
@@ -66,7 +66,7 @@ class ExplanationTest {
         for (Permission permission : Permission.values()) {
           Explanation explanation = Explanation.of(List.of(set), ALICE, path, permission);
           assertThat(explanation.allowing()).isEqualTo(set.allowing(ALICE, path, permission));
-          explanation.near().forEach(near -> assertThat(near.policy().missing(ALICE, path, path, permission))
+          explanation.nearMisses().forEach(near -> assertThat(near.policy().missing(ALICE, path, path, permission))
               .contains(near.missing()));
         }
       }

@@ -85,7 +85,7 @@ class SpiffeIdPatternsTest {
         }
         if (found && previous.covers(policy)) {
           covered++;
-          assertThat(previous.isAboutCaller(id)).as("%s is covered", pattern).isTrue();
+          assertThat(previous.matchesCaller(id)).as("%s is covered", pattern).isTrue();
         }
       }
       previous = pattern.endsWith(".*$") ? policy : previous;

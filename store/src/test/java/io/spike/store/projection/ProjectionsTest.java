@@ -58,7 +58,7 @@ class ProjectionsTest {
     void before(StoredEntry next) {}
 
     @Override
-    public void take(List<? extends StoredEntry> entries) {
+    public void apply(List<? extends StoredEntry> entries) {
       for (StoredEntry each : entries) {
         before(each);
         synchronized (this) {

@@ -106,7 +106,7 @@ class ScrubTest {
       FrozenRows rows = freeze(f.store);
       Thread rewriting = Thread.ofVirtual().start(() -> {
         try {
-          f.store.log().dropRemoved();
+          f.store.log().purgeRemoved();
         } catch (IOException e) {
           throw new java.io.UncheckedIOException(e);
         }
@@ -125,10 +125,10 @@ class ScrubTest {
     FrozenRows rows;
     try (StoreFixture f = history("live")) {
       rows = freeze(f.store);
-      assertThat(Scrub.hash(rows, ALL, new Pace(1, 60))).isEmpty();
+      assertThat(Scrub.hash(rows, ALL, new Throttle(1, 60))).isEmpty();
     }
     FrozenRows gone = rows;
-    assertThatThrownBy(() -> Scrub.hash(gone, ALL, new Pace(FAST, 60))).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> Scrub.hash(gone, ALL, new Throttle(FAST, 60))).isInstanceOf(IllegalStateException.class);
   }
 
   /** The hashes of consecutive ranges that cover the whole store, in hex. */
@@ -137,7 +137,7 @@ class ScrubTest {
     try (FrozenRows rows = freeze(store)) {
       Optional<ScrubRange> range = Optional.of(ScrubRange.first(limit));
       while (range.isPresent()) {
-        RowDigest digest = Scrub.hash(rows, range.get(), new Pace(FAST, 60)).orElseThrow();
+        RowDigest digest = Scrub.hash(rows, range.get(), new Throttle(FAST, 60)).orElseThrow();
         hashes.add(HexFormat.of().formatHex(digest.hash()));
         range = digest.next();
       }
@@ -146,7 +146,7 @@ class ScrubTest {
   }
 
   private static RowDigest hash(FrozenRows rows) throws InterruptedException {
-    return Scrub.hash(rows, ALL, new Pace(FAST, 60)).orElseThrow();
+    return Scrub.hash(rows, ALL, new Throttle(FAST, 60)).orElseThrow();
   }
 
   private static FrozenRows freeze(EventStore store) {

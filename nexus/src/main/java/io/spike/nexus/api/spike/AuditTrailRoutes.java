@@ -111,10 +111,10 @@ public final class AuditTrailRoutes {
     Long answers = asked.answers();
     Long denials = asked.denials();
     if (answers != null || denials != null) {
-      kept = retention.change(call, asked.tenant(), answers == null ? kept.value().answers() : answers.intValue(),
-          denials == null ? kept.value().denials() : denials.intValue());
+      kept = retention.change(call, asked.tenant(), answers == null ? kept.value().accessDays() : answers.intValue(),
+          denials == null ? kept.value().denialDays() : denials.intValue());
     }
-    return new Result<>(new Retention(asked.tenant(), (long) kept.value().answers(),
-        (long) kept.value().denials(), null), kept.position());
+    return new Result<>(new Retention(asked.tenant(), (long) kept.value().accessDays(),
+        (long) kept.value().denialDays(), null), kept.position());
   }
 }

@@ -90,7 +90,7 @@ public final class PolicyCheckRoutes {
           "the tenant is " + state.name().toLowerCase(Locale.ROOT), null, List.of(), null);
       case AuthorizationDecision.Denied(String rule, boolean always) -> new ExplainAnswer(false, rule, null, always
           ? List.of()
-          : explanation.near().stream()
+          : explanation.nearMisses().stream()
               .map(near -> new ExplainAnswer.Near(version(near.policy(), epoch), near.missing().words())).toList(),
           null);
     };

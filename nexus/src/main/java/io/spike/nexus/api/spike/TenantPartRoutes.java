@@ -61,6 +61,6 @@ public final class TenantPartRoutes {
 
   private static TenantPartsAnswer answer(List<StoredScopes.Scope> parts) {
     return new TenantPartsAnswer(parts.stream().map(part -> new TenantPartsAnswer.Part(part.folder(),
-        TenantRoutes.limits(part.limits()), TenantRoutes.use(part.use(), LIMITS))).toList(), null);
+        TenantRoutes.limits(part.limits()), TenantRoutes.use(part.usage(), LIMITS))).toList(), null);
   }
 }

@@ -18,7 +18,7 @@ import io.spike.nexus.tenant.OperatorClosure;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.nexus.tenant.TenantView;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.tenant.TenantPath;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -181,8 +181,8 @@ public final class TenantRoutes {
         tenant.record().state().name().toLowerCase(Locale.ROOT), Clocks.instant(tenant.record().created()),
         tenant.description().tenantClass(), tenant.description().labels(), limits(settings),
         use(tenant.use(), List.of(TenantLimit.values())),
-        settings.is(TenantSetting.CLOSED_TO_OPERATOR), tenant.record().life().holders().shares(),
-        tenant.record().life().holders().threshold(), tenant.record().life().certified());
+        settings.is(TenantSetting.CLOSED_TO_OPERATOR), tenant.record().lifecycle().holders().shares(),
+        tenant.record().lifecycle().holders().threshold(), tenant.record().lifecycle().certified());
   }
 
   /** The limits that are set, by name. */
@@ -198,7 +198,7 @@ public final class TenantRoutes {
   }
 
   /** Usage by limit name; omits limits whose usage is not tracked. */
-  static Map<String, Long> use(Use use, List<TenantLimit> limits) {
+  static Map<String, Long> use(Usage use, List<TenantLimit> limits) {
     Map<String, Long> used = new TreeMap<>(
         Map.of(TenantLimit.SECRETS.wire(), use.secrets(), TenantLimit.VERSIONS.wire(), use.versions(),
             TenantLimit.BYTES.wire(), use.bytes(), TenantLimit.POLICIES.wire(), use.policies()));

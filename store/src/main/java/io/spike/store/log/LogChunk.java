@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param state the {@link Family#META} row in the last chunk; otherwise empty
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record LogPart(byte[] backup, long number, List<Change> rows, byte[] state) {
+public record LogChunk(byte[] backup, long number, List<Change> rows, byte[] state) {
 
   /** Length of a backup ID in bytes. */
   public static final int ID = 32;
@@ -42,7 +42,7 @@ public record LogPart(byte[] backup, long number, List<Change> rows, byte[] stat
   }
 
   /** Reads what {@link #encode} wrote; empty for other proposals and for malformed bytes. Never throws. */
-  public static Optional<LogPart> decode(ByteString proposal) {
+  public static Optional<LogChunk> decode(ByteString proposal) {
     try {
       var in = io.spike.store.proto.Proposal.parseFrom(proposal);
       var chunk = in.getLogPart();
@@ -56,14 +56,14 @@ public record LogPart(byte[] backup, long number, List<Change> rows, byte[] stat
         rows.add(
             Change.put(Family.numbered(row.getFamily()), row.getKey().toByteArray(), row.getValue().toByteArray()));
       }
-      return Optional.of(new LogPart(chunk.getBackup().toByteArray(), chunk.getNumber(), List.copyOf(rows),
+      return Optional.of(new LogChunk(chunk.getBackup().toByteArray(), chunk.getNumber(), List.copyOf(rows),
           chunk.getState().toByteArray()));
     } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
       return Optional.empty();
     }
   }
 
-  public static Optional<LogPart> decode(byte[] proposal) {
+  public static Optional<LogChunk> decode(byte[] proposal) {
     return decode(UnsafeByteOperations.unsafeWrap(proposal));
   }
 }

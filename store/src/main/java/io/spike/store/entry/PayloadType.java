@@ -1,7 +1,7 @@
 package io.spike.store.entry;
 
 /** The removable payloads of an entry. Codes are part of the storage format. */
-public enum Part {
+public enum PayloadType {
   /** Who, what, why: protobuf Descriptor. */
   DESCRIPTOR(1),
   /** The secret's value: protobuf Value. */
@@ -13,7 +13,7 @@ public enum Part {
 
   private final int code;
 
-  Part(int code) {
+  PayloadType(int code) {
     this.code = code;
   }
 
@@ -23,7 +23,7 @@ public enum Part {
   }
 
   /** The part of a stored code; throws {@link IllegalArgumentException} for an unknown one. */
-  public static Part of(int code) {
+  public static PayloadType of(int code) {
     return switch (code) {
       case 1 -> DESCRIPTOR;
       case 2 -> VALUE;

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * Names each entry after the operation that writes it, as denials and access records do, so that one query finds all
  * three.
  */
-public final class OperationWords {
+public final class OperationNames {
 
-  private OperationWords() {}
+  private OperationNames() {}
 
   /** The operation name of an entry whose descriptor holds {@code path}. */
   public static String of(Event event, String path) {

@@ -3,7 +3,7 @@ package io.spike.store.scrub;
 import java.util.concurrent.TimeUnit;
 
 /** Rate-limits a reader, allowing bursts of one chunk. Not thread-safe. */
-public final class Pace {
+public final class Throttle {
 
   private final long bytesPerSecond;
   private final long limitNanos;
@@ -16,7 +16,7 @@ public final class Pace {
    * @param bytesPerSecond maximum average rate
    * @param limitSeconds {@link #read} returns false after this time
    */
-  public Pace(long bytesPerSecond, long limitSeconds) {
+  public Throttle(long bytesPerSecond, long limitSeconds) {
     this.bytesPerSecond = bytesPerSecond;
     this.limitNanos = TimeUnit.SECONDS.toNanos(limitSeconds);
   }

@@ -12,12 +12,12 @@ import io.spike.store.crypto.Hpke;
 import io.spike.store.crypto.Labels;
 import io.spike.store.crypto.SealedException;
 import io.spike.store.crypto.SecretBytes;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.log.LogStore;
 import io.spike.store.move.ImportKey;
 import io.spike.store.move.Origin;
-import io.spike.store.move.TenantPart;
+import io.spike.store.move.TenantChunk;
 import io.spike.store.projection.Unsealed;
 import io.spike.store.proto.SignedTenantPart;
 import java.io.IOException;
@@ -29,12 +29,12 @@ import java.util.function.Supplier;
  * Signs and encrypts tenant export chunks, using the source log's key to sign, and decrypts chunks addressed to this
  * cluster. Thread-safe; throws {@link SealedException} while the store is sealed.
  */
-public final class TenantParts {
+public final class TenantChunks {
 
   private final LogStore log;
   private final Supplier<Unsealed> unsealed;
 
-  TenantParts(LogStore log, Supplier<Unsealed> unsealed) {
+  TenantChunks(LogStore log, Supplier<Unsealed> unsealed) {
     this.log = log;
     this.unsealed = unsealed;
   }
@@ -67,20 +67,20 @@ public final class TenantParts {
       return new Origin(LogKey.vkey(name, cluster.logPublicKey()), head,
           new LogPosition(cluster.clusterEpoch(), sequence),
           log.requireEntry(sequence).header().logTime(), tenant, file);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }
 
   /** Signs and encrypts a chunk; the caller keeps ownership of it. */
-  public byte[] encrypt(TenantPart chunk, ImportKey recipient) {
+  public byte[] encrypt(TenantChunk chunk, ImportKey recipient) {
     byte[] content = chunk.encode();
     byte[] signed = {};
     try (SecretBytes key = unsealed.get().keys().logKey()) {
       signed = SignedTenantPart.newBuilder().setPart(UnsafeByteOperations.unsafeWrap(content))
           .setSignature(ByteString.copyFrom(Ed25519.sign(key, text(recipient, content)))).build().toByteArray();
       return Hpke.encrypt(recipient.publicKey(), Labels.TENANT_PART.bytes(), signed);
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     } finally {
       Crypto.wipe(content);
@@ -103,7 +103,7 @@ public final class TenantParts {
     sequences.forEach(text::putLong);
     try (SecretBytes key = unsealed.get().keys().logKey()) {
       return Ed25519.sign(key, text.array());
-    } catch (UnopenableException e) {
+    } catch (DecryptionException e) {
       throw new IllegalStateException("cannot unwrap the log key: " + e.getMessage(), e);
     }
   }
@@ -120,9 +120,9 @@ public final class TenantParts {
    * Decrypts a chunk addressed to this cluster and verifies its signature against the key that it names. The caller
    * must decide whether to trust that key.
    *
-   * @throws UnopenableException if either fails; the message is one clause
+   * @throws DecryptionException if either fails; the message is one clause
    */
-  public TenantPart decrypt(byte[] encrypted) throws UnopenableException {
+  public TenantChunk decrypt(byte[] encrypted) throws DecryptionException {
     byte[] signed;
     try (SecretBytes key = unsealed.get().keys().sealTimeKey()) {
       signed = Hpke.decrypt(key, Labels.TENANT_PART.bytes(), encrypted);
@@ -133,14 +133,14 @@ public final class TenantParts {
       stream.enableAliasing(true);
       SignedTenantPart in = SignedTenantPart.parseFrom(stream);
       content = in.getPart().toByteArray();
-      TenantPart chunk = TenantPart.decode(content);
+      TenantChunk chunk = TenantChunk.decode(content);
       if (!isSigned(chunk.origin(), text(importKey(), content), in.getSignature().toByteArray())) {
         chunk.close();
-        throw new UnopenableException("the signature does not match the source cluster's log key");
+        throw new DecryptionException("the signature does not match the source cluster's log key");
       }
       return chunk;
     } catch (IOException _) {
-      throw new UnopenableException("not a tenant export chunk");
+      throw new DecryptionException("not a tenant export chunk");
     } finally {
       Crypto.wipe(signed);
       Crypto.wipe(content);

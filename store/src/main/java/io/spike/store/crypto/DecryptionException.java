@@ -1,10 +1,10 @@
 package io.spike.store.crypto;
 
 /** Decryption failed: ciphertext, key and context do not match. The message never contains any of them. */
-public final class UnopenableException extends Exception {
+public final class DecryptionException extends Exception {
 
   /** Takes a one-sentence message for the operational log. */
-  public UnopenableException(String message) {
+  public DecryptionException(String message) {
     super(message);
   }
 }

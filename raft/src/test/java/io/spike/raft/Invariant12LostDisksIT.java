@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that lost their disks start before the nodes that did not. */
 @Tag("faults")
-class LostDisksIT {
+class Invariant12LostDisksIT {
 
   private static final List<String> WRITTEN = List.of("first", "second");
 

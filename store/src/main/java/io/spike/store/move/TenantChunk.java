@@ -3,7 +3,7 @@ package io.spike.store.move;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
-import io.spike.store.crypto.UnopenableException;
+import io.spike.store.crypto.DecryptionException;
 import io.spike.store.log.LogPosition;
 import io.spike.store.move.MovedSecret.State;
 import io.spike.store.metadata.MetadataFields;
@@ -34,11 +34,11 @@ import java.util.TreeMap;
  * @param controls in the last chunk
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
+public record TenantChunk(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
     List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
     SortedMap<String, TenantSettings> scopes, byte[] history, MovedControls controls) implements AutoCloseable {
 
-  public TenantPart(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
+  public TenantChunk(Origin origin, long number, boolean last, TenantDescription description, byte[] metadata,
       List<MovedSecret> secrets, List<MovedPolicy> policies, TenantSettings settings,
       SortedMap<String, TenantSettings> scopes, byte[] history) {
     this(origin, number, last, description, metadata, secrets, policies, settings, scopes, history, MovedControls.NONE);
@@ -69,7 +69,7 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
         .setText(ByteString.copyFrom(policy.text().encode())));
     out.addAllSettings(settings.encoded());
     scopes.forEach((folder, limits) -> out.addScopesBuilder().setFolder(folder).addAllLimits(limits.encoded()));
-    out.setAnswerRetentionDays(controls.answerDays()).setDenialRetentionDays(controls.denialDays())
+    out.setAnswerRetentionDays(controls.accessDays()).setDenialRetentionDays(controls.denialDays())
         .setKeyHeld(controls.keyHeld());
     return out.setHistory(UnsafeByteOperations.unsafeWrap(history)).build().toByteArray();
   }
@@ -78,7 +78,7 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
    * Decodes an untrusted {@link #encode} result and rejects anything that the log could not hold. Keeps no reference to
    * {@code content}.
    */
-  public static TenantPart decode(byte[] content) throws UnopenableException {
+  public static TenantChunk decode(byte[] content) throws DecryptionException {
     List<MovedSecret> secrets = new ArrayList<>();
     try {
       CodedInputStream stream = UnsafeByteOperations.unsafeWrap(content).newCodedInput();
@@ -99,20 +99,20 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
       }
       require(scopes.values().stream().allMatch(each -> ScopeEvent.LIMITS.containsAll(each.values().keySet())));
       require(in.getFile().size() == Origin.FILE && in.getTime() > 0);
-      return new TenantPart(
+      return new TenantChunk(
           new Origin(in.getLogKey(), in.getCheckpoint(), new LogPosition(in.getEpoch(), in.getSequence()),
               in.getTime(), in.getTenant(), in.getFile().toByteArray()),
           in.getNumber(), in.getLast(), TenantDescription.decode(in.getDescription().toByteArray()),
           metadata(in.getTerms()), List.copyOf(secrets), List.copyOf(policies),
           TenantSettings.of(in.getSettingsList()), scopes, in.getHistory().toByteArray(),
           new MovedControls(in.getAnswerRetentionDays(), in.getDenialRetentionDays(), in.getKeyHeld()));
-    } catch (IOException | IllegalArgumentException | UnopenableException e) {
+    } catch (IOException | IllegalArgumentException | DecryptionException e) {
       secrets.forEach(MovedSecret::wipe);
-      throw new UnopenableException("not a tenant export chunk that this version can read: " + e.getMessage());
+      throw new DecryptionException("not a tenant export chunk that this version can read: " + e.getMessage());
     }
   }
 
-  private static MovedSecret secret(io.spike.store.proto.MovedSecret in) throws UnopenableException {
+  private static MovedSecret secret(io.spike.store.proto.MovedSecret in) throws DecryptionException {
     require(in.getCreated() > 0 && in.getMaxVersions() >= 1 && in.getMaxVersions() <= SecretCommand.MAX_VERSIONS_KEPT);
     List<MovedSecret.Version> versions = new ArrayList<>();
     for (MovedVersion version : in.getVersionsList()) {
@@ -127,7 +127,7 @@ public record TenantPart(Origin origin, long number, boolean last, TenantDescrip
         List.copyOf(versions));
   }
 
-  private static byte[] metadata(ByteString in) throws UnopenableException {
+  private static byte[] metadata(ByteString in) throws DecryptionException {
     byte[] metadata = in.toByteArray();
     MetadataFields.decode(metadata);
     return metadata;

@@ -11,17 +11,17 @@ import java.nio.ByteBuffer;
  * @param bytes stored size of these values, padding included
  * @param policies active policies
  */
-public record Use(long secrets, long versions, long bytes, long policies) {
+public record Usage(long secrets, long versions, long bytes, long policies) {
 
-  public static final Use NONE = new Use(0, 0, 0, 0);
+  public static final Usage NONE = new Usage(0, 0, 0, 0);
   private static final int FORMAT = 1;
 
-  public Use plus(Use other) {
-    return new Use(secrets + other.secrets, versions + other.versions, bytes + other.bytes, policies + other.policies);
+  public Usage plus(Usage other) {
+    return new Usage(secrets + other.secrets, versions + other.versions, bytes + other.bytes, policies + other.policies);
   }
 
-  public Use minus(Use other) {
-    return new Use(secrets - other.secrets, versions - other.versions, bytes - other.bytes, policies - other.policies);
+  public Usage minus(Usage other) {
+    return new Usage(secrets - other.secrets, versions - other.versions, bytes - other.bytes, policies - other.policies);
   }
 
   /** The stream name of a tenant's usage head, which is stored in the system tenant. */
@@ -41,9 +41,9 @@ public record Use(long secrets, long versions, long bytes, long policies) {
   }
 
   /** Reads what {@link #encode} wrote; throws {@link IllegalArgumentException} for an unknown format. */
-  public static Use decode(byte[] stored) {
+  public static Usage decode(byte[] stored) {
     ByteBuffer in = ByteBuffer.wrap(stored);
     Fields.requireFormat(in, FORMAT, "tenant usage head");
-    return new Use(in.getLong(), in.getLong(), in.getLong(), in.getLong());
+    return new Usage(in.getLong(), in.getLong(), in.getLong(), in.getLong());
   }
 }

@@ -1,7 +1,7 @@
 package io.spike.store.log;
 
 import io.spike.store.crypto.Payload;
-import io.spike.store.entry.Use;
+import io.spike.store.entry.Usage;
 import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.TenantSetting;
 import io.spike.store.tenant.TenantSettings;
@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * Checks the usage of a tenant or scope against its limits. Only growth is rejected, since a limit may be below current
  * usage.
  */
-public final class UseLimits {
+public final class UsageLimits {
 
   /** Allowance in bytes for the message that wraps a value. */
   private static final int FRAMING = 8;
 
-  private UseLimits() {}
+  private UsageLimits() {}
 
   /**
    * The limit that would be exceeded, or null.
@@ -27,7 +27,7 @@ public final class UseLimits {
    * @param change the requested change
    * @param value size of the new secret value, padding included; 0 for none
    */
-  public static @Nullable Refusal refusal(int scope, TenantSettings limits, Use usage, Use change, int value) {
+  public static @Nullable Refusal refusal(int scope, TenantSettings limits, Usage usage, Usage change, int value) {
     long max = limits.get(TenantSetting.MAX_VALUE_BYTES);
     if (max != 0 && max <= Integer.MAX_VALUE / 2 && value > Payload.sizeOf((int) max + FRAMING)) {
       return new Refusal.LimitReached(scope, TenantSetting.MAX_VALUE_BYTES.code(), max, value);
@@ -41,7 +41,7 @@ public final class UseLimits {
     return null;
   }
 
-  private static long of(Use usage, TenantSetting limit) {
+  private static long of(Usage usage, TenantSetting limit) {
     return switch (limit) {
       case MAX_SECRETS -> usage.secrets();
       case MAX_VERSIONS -> usage.versions();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What operators see when two of three nodes lose their disks and start first. */
 @Tag("faults")
-class LostDisksIT {
+class Invariant12LostDisksIT {
 
   private static final String ADVICE = "run 'spike bootstrap'";
   private static final int SURVIVOR = 2;
