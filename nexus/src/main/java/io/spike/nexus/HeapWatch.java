@@ -19,7 +19,7 @@ final class HeapWatch {
 
   private static final double NEARLY_FULL = 0.9;
   /** The minimum time between warnings; the JVM reports every collection. */
-  private static final Duration PAUSE = Duration.ofMinutes(10);
+  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
   private static final long MIB = 1 << 20;
 
   private HeapWatch() {}
@@ -30,29 +30,29 @@ final class HeapWatch {
   }
 
   /** As above, with the threshold given as a fraction of the heap. */
-  static void start(double part, Consumer<String> warning) {
+  static void start(double fraction, Consumer<String> warning) {
     ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isCollectionUsageThresholdSupported())
         // Long-lived objects are in the largest pool.
-        .max(Comparator.comparingLong(pool -> pool.getUsage().getMax())).ifPresent(pool -> watch(pool, part, warning));
+        .max(Comparator.comparingLong(pool -> pool.getUsage().getMax())).ifPresent(pool -> watch(pool, fraction, warning));
   }
 
-  private static void watch(MemoryPoolMXBean pool, double part, Consumer<String> warning) {
-    pool.setCollectionUsageThreshold((long) (pool.getUsage().getMax() * part));
+  private static void watch(MemoryPoolMXBean pool, double fraction, Consumer<String> warning) {
+    pool.setCollectionUsageThreshold((long) (pool.getUsage().getMax() * fraction));
     AtomicLong next = new AtomicLong(System.nanoTime());
     ((NotificationEmitter) ManagementFactory.getMemoryMXBean()).addNotificationListener((notification, _) -> {
       long now = System.nanoTime();
       if (notification.getType().equals(MemoryNotificationInfo.MEMORY_COLLECTION_THRESHOLD_EXCEEDED)
           && now - next.get() >= 0) {
-        next.set(now + PAUSE.toNanos());
+        next.set(now + WARNING_INTERVAL.toNanos());
         warning.accept(message(pool.getCollectionUsage()));
       }
     }, null, null);
   }
 
-  private static String message(MemoryUsage left) {
-    return "the Java heap is nearly full: usage after garbage collection is " + left.getUsed() / MIB + " of "
-        + left.getMax() / MIB
+  private static String message(MemoryUsage usage) {
+    return "the Java heap is nearly full: usage after garbage collection is " + usage.getUsed() / MIB + " of "
+        + usage.getMax() / MIB
         + " MiB, so garbage collection will use more and more CPU; increase the heap (-Xmx in "
         + "SPIKE_JVM_OPTIONS, or --heap for 'spike dev')";
   }

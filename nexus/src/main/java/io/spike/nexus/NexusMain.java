@@ -69,12 +69,12 @@ public final class NexusMain extends ServerProcess<NexusConfig> {
     // Ratis' Netty logs through java.util.logging.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
-    AuditStream told = AuditStream.toStandardOutput(config.auditResources());
-    RestartingNode node = new RestartingNode(() -> NexusNode.start(config, identity, told));
+    AuditStream auditStream = AuditStream.toStandardOutput(config.auditResources());
+    RestartingNode node = new RestartingNode(() -> NexusNode.start(config, identity, auditStream));
     HeapWatch.start(log::warn);
     return new Running(() -> {
       node.close();
-      told.close();
+      auditStream.close();
     }, config.node() + " as " + identity.current().id() + " at "
         + config.self().address() + ", data in " + config.dataDirectory());
   }

@@ -60,7 +60,7 @@ import io.spike.nexus.log.Writer;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.metrics.Metrics;
 import io.spike.nexus.mount.MountResolver;
-import io.spike.nexus.seal.HoldersShards;
+import io.spike.nexus.seal.TenantKeyShards;
 import io.spike.nexus.seal.LeaderTask;
 import io.spike.nexus.seal.Restoration;
 import io.spike.nexus.seal.RootRotations;
@@ -71,8 +71,8 @@ import io.spike.nexus.secret.Expirations;
 import io.spike.nexus.task.RunCondition;
 import io.spike.nexus.task.RunningTask;
 import io.spike.nexus.tenant.OperatorGrants;
-import io.spike.nexus.tenant.PartCounting;
-import io.spike.nexus.tenant.TenantErasing;
+import io.spike.nexus.tenant.ScopeUsageTask;
+import io.spike.nexus.tenant.TenantErasureTask;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.raft.RaftNode;
 import io.spike.raft.Recovery;
@@ -106,7 +106,7 @@ public final class NexusNode implements AutoCloseable {
   private static final Duration MAX_RAFT_CONNECTION = Duration.ofMinutes(15);
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
-  private final StartedComponents parts;
+  private final StartedComponents components;
   private final EventStore store;
   private final RaftNode raft;
   private final NodeState state;
@@ -121,48 +121,48 @@ public final class NexusNode implements AutoCloseable {
    * long as other nodes are needed.
    *
    * @param identity not closed by the node
-   * @param told receives every completed request
+   * @param auditStream receives every completed request
    * @throws IOException naming the directory, file or address at fault; nothing is left running
    */
-  public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream told) throws IOException {
-    return start(config, identity, told, settings -> settings);
+  public static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream) throws IOException {
+    return start(config, identity, auditStream, settings -> settings);
   }
 
-  static NexusNode start(NexusConfig config, SvidSource identity, AuditStream told,
-      UnaryOperator<RaftSettings> adjusted) throws IOException {
-    StartedComponents parts = new StartedComponents();
+  static NexusNode start(NexusConfig config, SvidSource identity, AuditStream auditStream,
+      UnaryOperator<RaftSettings> adjustSettings) throws IOException {
+    StartedComponents components = new StartedComponents();
     try {
-      return new NexusNode(config, identity, told, adjusted, parts);
+      return new NexusNode(config, identity, auditStream, adjustSettings, components);
     } catch (IOException | RuntimeException e) {
-      parts.close();
+      components.close();
       throw e;
     }
   }
 
-  private NexusNode(NexusConfig config, SvidSource identity, AuditStream told, UnaryOperator<RaftSettings> adjusted,
-      StartedComponents parts) throws IOException {
-    this.parts = parts;
+  private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream, UnaryOperator<RaftSettings> adjustSettings,
+      StartedComponents components) throws IOException {
+    this.components = components;
     ClusterMember self = config.self();
     String id = identity.current().id().toString();
-    RaftSettings settings = adjusted.apply(raftSettings(config, identity));
+    RaftSettings settings = adjustSettings.apply(raftSettings(config, identity));
 
     // The store, repaired first if it is damaged.
-    refuseTakenPorts(config);
+    requireFreePorts(config);
     RaftNode.refuseForeign(settings);
     // Recovery can take long, and a liveness probe must not kill the node meanwhile.
     ProbeHandler probes = new ProbeHandler();
     health = config.healthBind() == null
         ? Optional.empty()
-        : Optional.of(parts.add(PlainServer.start("nexus-health", config.healthBind(), probes)));
+        : Optional.of(components.add(PlainServer.start("nexus-health", config.healthBind(), probes)));
     BackupSpool.clear(directory(config, "backup"));
-    store = parts.add(new Recovery(settings, identity, config.roles()::isNexus)
+    store = components.add(new Recovery(settings, identity, config.roles()::isNexus)
         .open(new StoreFiles(directory(config, "store"))));
     store.log().onDamage(damage -> RaftNode.storeDamaged(settings, damage));
-    refuseTakenPorts(config);
+    requireFreePorts(config);
     InstantSource clock = InstantSource.system();
     state = new NodeState(self, config.members(), store, clock, BuildVersion.CURRENT, config.zones().own());
 
-    AuditIndex index = parts.add(store.auditIndex(directory(config, "audit"), Grants.owners(store)));
+    AuditIndex index = components.add(store.auditIndex(directory(config, "audit"), Grants.owners(store)));
 
     // Raft, and the readers and writers that use it.
     Comparisons comparisons = new Comparisons(self.name(), () -> raft().members(),
@@ -170,65 +170,65 @@ public final class NexusNode implements AutoCloseable {
     store.log().setComparisonListener(comparisons::reached);
     TransferCandidates candidates = new TransferCandidates(
         peer -> NodeStatus.decode(peer.status()).fitness(config.zones().leading()));
-    raft = parts.add(RaftNode.start(settings, store.replica(), identity,
-        config.roles()::isNexus, () -> state.facts().encode(), candidates));
-    state.historyOf(raft);
-    state.locate(parts.add(new PeerStatusCache(raft)));
+    raft = components.add(RaftNode.start(settings, store.replica(), identity,
+        config.roles()::isNexus, () -> state.status().encode(), candidates));
+    state.useHistory(raft);
+    state.usePeerAddresses(components.add(new PeerStatusCache(raft)));
     // Projections. They stop receiving entries before Raft, and with it the log, closes.
-    parts.add(store.projections()).add(index);
+    components.add(store.projections()).add(index);
     Reader reader = new Reader(store, deadline -> raft.confirmRead(raft.shortenWithoutQuorum(deadline)), clock);
     Writer writer = new Writer(store,
         (proposal, deadline) -> raft.submit(proposal, raft.shortenWithoutQuorum(deadline)), clock, reader::confirm);
 
     // Denial and access records.
-    JournalMarkers markers = parts.add(JournalMarkers.open(directory(config, "journal")));
-    Denials denials = parts.add(new Denials(store, writer, clock, self.name(), id, directory(config, "journal")));
-    journal = parts.add(Journal.open(directory(config, "journal"), clock,
+    JournalMarkers markers = components.add(JournalMarkers.open(directory(config, "journal")));
+    Denials denials = components.add(new Denials(store, writer, clock, self.name(), id, directory(config, "journal")));
+    journal = components.add(Journal.open(directory(config, "journal"), clock,
         tenant -> store.log().accesses(tenant, self.name()).start()));
     RecordingMode.OfTenant modes = tenant -> RecordingMode.of(store.state(), tenant);
-    JournalTask recording = parts.add(new JournalTask(journal, store, writer, clock, self.name(), id, modes,
+    JournalTask journalTask = components.add(new JournalTask(journal, store, writer, clock, self.name(), id, modes,
         new StartupCheck(markers, store, reader::confirm, self.name())));
-    JournalDrain drain = new JournalDrain(store, raft, recording);
+    JournalDrain drain = new JournalDrain(store, raft, journalTask);
 
     // Keys: from Keepers, or from recovery shards.
-    KeeperClient keepers = parts.add(new KeeperClient(identity, config.roles(), config.keepers()));
-    ShardCollector collector = parts.add(Verification.collector(store, keepers, config.threshold()));
-    UnsealLoop unsealing = parts.add(new UnsealLoop(store, reader, collector));
-    HoldersShards holders = parts.add(new HoldersShards(store, raft, reader, writer, id));
-    Restoration restoration = parts.add(new Restoration(store, raft, reader, writer, holders));
-    raft.setTaskHandler(request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.doTask(request));
+    KeeperClient keepers = components.add(new KeeperClient(identity, config.roles(), config.keepers()));
+    ShardCollector collector = components.add(Verification.collector(store, keepers, config.threshold()));
+    UnsealLoop unsealing = components.add(new UnsealLoop(store, reader, collector));
+    TenantKeyShards holders = components.add(new TenantKeyShards(store, raft, reader, writer, id));
+    Restoration restoration = components.add(new Restoration(store, raft, reader, writer, holders));
+    raft.setTaskHandler(request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.handlePeerRequest(request));
 
     // Periodic tasks.
-    parts.add(new CheckpointTask(store, raft, clock, id));
+    components.add(new CheckpointTask(store, raft, clock, id));
     RootRotations rotations = new RootRotations(store, writer, keepers, config.threshold(), clock,
         config.rootRotationInterval(), id);
     TenantRotations tenantRotations = new TenantRotations(store, writer, clock, config.tenantRotationInterval(),
         TenantRotations.MAX_ENTRIES, id);
-    LeaderTask task = parts
+    LeaderTask task = components
         .add(new LeaderTask(store, raft, keepers, rotations, tenantRotations, config.keeperUpdateInterval(), id));
-    DiskTask disk = parts.add(new DiskTask(raft, candidates, config.dataDirectory(), store.log()));
-    state.forecastBy(disk);
-    ZoneTask zones = parts.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
-    parts.add(new FeatureLevelTask(store, raft, id));
-    ErasureTask erasing = parts.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
-    parts.add(new TenantErasing(store, raft, writer, () -> raft().members(), id));
-    PartCounting partCounting = parts.add(new PartCounting(store, raft, writer, id));
-    parts.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));
-    parts.add(new RetentionTask(store, raft, writer, config.pruningDelay(), id));
-    parts.add(new IndexCompactionTask(index, config.erasureInterval()));
-    parts.add(new ComparisonTask(store, raft, comparisons, clock, pace(config.comparison())));
+    DiskTask disk = components.add(new DiskTask(raft, candidates, config.dataDirectory(), store.log()));
+    state.useDiskForecast(disk);
+    ZoneTask zones = components.add(new ZoneTask(store, raft, config.zones(), config.threshold()));
+    components.add(new FeatureLevelTask(store, raft, id));
+    ErasureTask erasure = components.add(new ErasureTask(store, raft, self.name(), config.erasureInterval()));
+    components.add(new TenantErasureTask(store, raft, writer, () -> raft().members(), id));
+    ScopeUsageTask scopeUsage = components.add(new ScopeUsageTask(store, raft, writer, id));
+    components.add(new PruningTask(store, raft, writer, config.pruningDelay(), id));
+    components.add(new RetentionTask(store, raft, writer, config.pruningDelay(), id));
+    components.add(new IndexCompactionTask(index, config.erasureInterval()));
+    components.add(new ComparisonTask(store, raft, comparisons, clock, comparisonSettings(config.comparison())));
 
     // Status and metrics.
-    state.attach(new NodeState.Parts(() -> Optional.of(raft.status()), unsealing::reason,
-        restoration::progress, erasing::obstacle,
+    state.attach(new NodeState.Components(() -> Optional.of(raft.status()), unsealing::reason,
+        restoration::progress, erasure::obstacle,
         () -> Stream.of(comparisons.dispute(), task.wrongShards(), zones.warning(), disk.warning())
             .flatMap(Optional::stream)
             .reduce((a, b) -> a + "; " + b),
-        () -> task.keepers().or(unsealing::keepers), journal::backlog, told::dropped,
+        () -> task.keepers().or(unsealing::keepers), journal::backlog, auditStream::dropped,
         disk::free, raft::clockOffsets, () -> raft.members().size()));
 
     BackupSpool backups = BackupSpool.in(directory(config, "backup"), store, settings.freeSpaceMin());
-    BackupTask backupTask = parts.add(new BackupTask(store, raft, backups, config.backups()));
+    BackupTask backupTask = components.add(new BackupTask(store, raft, backups, config.backups()));
 
     // Services.
     OperatorGrants grants = new OperatorGrants(store, reader, writer, clock);
@@ -241,10 +241,10 @@ public final class NexusNode implements AutoCloseable {
     TenantFeature tenants = new TenantFeature(node);
     AuthFeature auth = new AuthFeature(node, identity);
     RunningTask keyRefresh = auth.startKeyRefresh();
-    parts.<AutoCloseable>add(keyRefresh::stop);
+    components.<AutoCloseable>add(keyRefresh::stop);
     spike = new SpikeApi(Stream.of(secrets.routes(), policies.routes(), auth.routes(),
         CipherFeature.routes(node, tenantRotations),
-        auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, partCounting, identity),
+        auditing.routes(authorizer, tenants), tenants.routes(secrets, policies, grants, scopeUsage, identity),
         KeyFeature.routes(node, collector, unsealing, restoration, rotations, tenantRotations, tenants),
         ClusterRoutes.of(state,
             new ClusterReport(state, raft, keepers, comparisons::suspicion, backupTask::status, store.log()),
@@ -257,33 +257,33 @@ public final class NexusNode implements AutoCloseable {
         RunCondition.ofLeaderWithKeys(store, raft));
     metrics.expiry(expiry);
     RunningTask expiryScan = expiry.task().start();
-    parts.<AutoCloseable>add(expiryScan::stop);
+    components.<AutoCloseable>add(expiryScan::stop);
     if (!config.backups().target().isEmpty()) {
-      metrics.backups(backupTask::proven);
+      metrics.backups(backupTask::lastVerified);
     }
     VaultKvApi vault = new VaultKvApi(state, secrets.service(), auth.tokens(), auth.svids(), auth.logins(),
         auth.issuers(), auth.chain(), new MountResolver(store, reader), spike.roots());
-    Audit audit = new Audit(denials, new AccessJournal(store, journal, recording, modes));
+    Audit audit = new Audit(denials, new AccessJournal(store, journal, journalTask, modes));
     Router router = new Router(config.lite() ? List.of(spike) : List.of(vault, spike), auth.chain(), authorizer, audit,
         line -> {
-          told.tell(line);
-          metrics.answered(line);
+          auditStream.tell(line);
+          metrics.recordRequest(line);
         }, state, reader::confirm);
 
     // Open the ports last, when everything is ready for requests.
-    http = parts.add(MtlsServer
+    http = components.add(MtlsServer
         .start(MtlsServer.Settings.of("nexus", config.bind(), identity, _ -> true, Limits.MAX_BODY_BYTES),
             router));
     vaultHttp = config.logins().vaultBind() == null || config.lite()
         ? Optional.empty()
-        : Optional.of(parts.add(MtlsServer.start(MtlsServer.Settings
+        : Optional.of(components.add(MtlsServer.start(MtlsServer.Settings
             .of("nexus-vault", config.logins().vaultBind(), identity, _ -> true, Limits.MAX_BODY_BYTES)
             .withStrangers(),
             ConsoleHandler.before(router.beside(List.of(vault, spike.forTokenListener())),
                 config.logins().console()))));
     // Closed before the port, which waits for all responses to finish.
-    parts.add(secrets.watches());
-    parts.add(probes.attach(state, metrics));
+    components.add(secrets.watches());
+    components.add(probes.attach(state, metrics));
   }
 
   /** In lite mode only roles decide, as in SPIKE, which has no policies in that mode. */
@@ -292,14 +292,14 @@ public final class NexusNode implements AutoCloseable {
   }
 
   /** Checked before Raft starts: a member that joins and then exits could cost the other nodes their leader. */
-  private static void refuseTakenPorts(NexusConfig config) throws IOException {
+  private static void requireFreePorts(NexusConfig config) throws IOException {
     ListenAddress.refuseTaken(config.bind());
     if (config.logins().vaultBind() != null) {
       ListenAddress.refuseTaken(config.logins().vaultBind());
     }
   }
 
-  private static ComparisonTask.Settings pace(NexusConfig.Comparison comparison) {
+  private static ComparisonTask.Settings comparisonSettings(NexusConfig.Comparison comparison) {
     return new ComparisonTask.Settings(comparison.interval(), comparison.scrubInterval(),
         comparison.scrubBytesPerSecond());
   }
@@ -308,7 +308,7 @@ public final class NexusNode implements AutoCloseable {
     NexusConfig.RaftLog log = config.raftLog();
     RaftSettings settings = RaftSettings.of(config.cluster(), config.self().name(),
         config.members().stream().map(ClusterMember::raft).toList(), directory(config, "raft"));
-    return settings.withConnectionMaxAge(quarterLife(identity)).withHalt(Halt.PROCESS)
+    return settings.withConnectionMaxAge(quarterOfSvidLifetime(identity)).withHalt(Halt.PROCESS)
         .withSnapshots(settings.snapshotEveryBytes(), log.snapshotEntries(), log.keptEntries())
         .withSegmentBytes(log.segmentBytes());
   }
@@ -327,7 +327,7 @@ public final class NexusNode implements AutoCloseable {
    * SVIDs are renewed at half their lifetime. A connection, plus half its age as grace, must close within the other
    * half.
    */
-  private static Duration quarterLife(SvidSource identity) {
+  private static Duration quarterOfSvidLifetime(SvidSource identity) {
     X509Certificate svid = identity.current().chain().getFirst();
     long quarter = (svid.getNotAfter().getTime() - svid.getNotBefore().getTime()) / 4;
     return Duration.ofMillis(Math.clamp(quarter, Duration.ofSeconds(1).toMillis(), MAX_RAFT_CONNECTION.toMillis()));
@@ -368,7 +368,7 @@ public final class NexusNode implements AutoCloseable {
   }
 
   /** For tests of this module. */
-  Journal.Backlog unrecorded() {
+  Journal.Backlog journalBacklog() {
     return journal.backlog();
   }
 
@@ -381,7 +381,7 @@ public final class NexusNode implements AutoCloseable {
   @Override
   public void close() {
     transferLeadership();
-    parts.close();
+    components.close();
   }
 
   private void transferLeadership() {

@@ -10,23 +10,23 @@ final class StartedComponents implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(StartedComponents.class);
 
-  private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+  private final Deque<AutoCloseable> components = new ArrayDeque<>();
 
   /** Takes ownership of a started component and returns it. */
-  <T extends AutoCloseable> T add(T part) {
-    parts.push(part);
-    return part;
+  <T extends AutoCloseable> T add(T component) {
+    components.push(component);
+    return component;
   }
 
   /** Closes all components, newest first, even if some fail. Idempotent. */
   @Override
   public void close() {
-    while (!parts.isEmpty()) {
-      AutoCloseable part = parts.pop();
+    while (!components.isEmpty()) {
+      AutoCloseable component = components.pop();
       try {
-        part.close();
+        component.close();
       } catch (Exception e) {
-        LOG.warn("{} did not close cleanly", part.getClass().getSimpleName(), e);
+        LOG.warn("{} did not close cleanly", component.getClass().getSimpleName(), e);
       }
     }
   }

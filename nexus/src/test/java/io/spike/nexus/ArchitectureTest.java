@@ -21,7 +21,7 @@ import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Permissions;
-import io.spike.nexus.audit.Answer;
+import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.http.Route;
@@ -82,7 +82,7 @@ class ArchitectureTest {
   static final ArchRule ONLY_THE_PIPELINE_CALLS_AUDIT = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
       .should().callMethod(Audit.class, "denied", DeniedException.class, String.class, Instant.class)
       .orShould().callMethod(Audit.class, "allowed", Access.class, String.class)
-      .orShould().callMethod(Audit.class, "answered", Answer.class);
+      .orShould().callMethod(Audit.class, "answered", AccessEvent.class);
 
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest

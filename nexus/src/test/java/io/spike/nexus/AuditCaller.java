@@ -8,7 +8,7 @@ import io.spike.api.SecretUsesAnswer;
 import io.spike.api.wire.AuditQueryCodecs;
 import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.Codec;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 
 /** Sends one identity's requests in audit tests; {@code '} in a body stands for a double quote. */
 record AuditCaller(TestCluster cluster, RawHttps client) {
@@ -19,12 +19,12 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
     this(cluster, cluster.client(0, id));
   }
 
-  Answer post(String route, String body) throws Exception {
+  Response post(String route, String body) throws Exception {
     return client.post(route, body.replace('\'', '"'));
   }
 
-  Answer ok(String route, String body) throws Exception {
-    Answer response = post(route, body);
+  Response ok(String route, String body) throws Exception {
+    Response response = post(route, body);
     assertThat(response.status()).as("%s %s", route, response.header("X-Spike-Message")).isEqualTo(200);
     return response;
   }
@@ -58,6 +58,6 @@ record AuditCaller(TestCluster cluster, RawHttps client) {
   /** Returns once the read is in the log. */
   void read(String path) throws Exception {
     ok("/v1/store/secrets?action=get", "{'path':'" + path + "'}");
-    TestCluster.await("the read is in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+    TestCluster.await("the read is in the log", () -> cluster.node(0).journalBacklog().bytes() == 0);
   }
 }

@@ -8,7 +8,7 @@ import io.spike.api.UnusedAnswer;
 import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.api.wire.SimulateCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +158,7 @@ class AuditCompletenessIT {
       uses  | {'since':'2026-01-02T00:00:00Z','until':'2026-01-01T00:00:00Z'} | since must be before until
       """)
   void unsatisfiableFilterIsRejected(String route, String body, String message) throws Exception {
-    Answer response = admin.post("/v1/audit/" + route, body);
+    Response response = admin.post("/v1/audit/" + route, body);
     assertThat(response.status()).isEqualTo(400);
     assertThat(response.header("X-Spike-Message")).startsWith(message);
   }

@@ -66,7 +66,7 @@ class AuditIndexRebuildIT {
       assertThat(client.post("/v1/store/secrets", "{\"path\":\"" + FOLDER + i + "\",\"values\":{}}").status())
           .isEqualTo(200);
     }
-    EventStore store = cluster.shown();
+    EventStore store = cluster.leaderStore();
     Reader reader = new Reader(store, _ -> CompletableFuture.completedFuture(null), InstantSource.system());
     try (AuditIndex index = store.auditIndex(directory)) {
       AuditTrail trail = new AuditTrail(store, index, reader, List::of);

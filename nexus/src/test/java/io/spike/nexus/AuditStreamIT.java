@@ -14,7 +14,7 @@ class AuditStreamIT {
   private static final String CANARY = "canary-value-of-the-audit-stream";
 
   private static List<String> linesContaining(TestCluster cluster, String word) {
-    return cluster.told.stream().filter(line -> line.contains(word)).toList();
+    return cluster.auditLines.stream().filter(line -> line.contains(word)).toList();
   }
 
   /** A line is emitted after its response is sent. */
@@ -50,24 +50,24 @@ class AuditStreamIT {
 
   @Test
   void denialIsLoggedWithReason(TestCluster cluster) throws Exception {
-    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/audited");
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/audited");
 
     outsider.post("/v1/store/secrets?action=get", "{\"path\":\"audited/denied\"}");
 
     assertThat(awaitLines(cluster, "audited/denied", 1)).singleElement().asString().contains("\"State\":\"audit-errored\"",
-        "\"Err\":\"access_unauthorized: secret get denied for " + TestCluster.STRANGER + "/audited: ",
+        "\"Err\":\"access_unauthorized: secret get denied for " + TestCluster.OUTSIDER + "/audited: ",
         "\"Status\":401", "\"Rule\":\"\"");
   }
 
   @Test
   void unknownRouteIsLoggedAsFallback(TestCluster cluster) throws Exception {
-    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/lost");
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/lost");
 
     outsider.post("/audited/nowhere", "{}");
 
     assertThat(awaitLines(cluster, "/audited/nowhere", 1)).singleElement().asString().contains(
         "\"Action\":\"fallback\"",
-        "\"UserID\":\"" + TestCluster.STRANGER + "/lost\"", "\"State\":\"audit-errored\"", "\"Status\":400");
+        "\"UserID\":\"" + TestCluster.OUTSIDER + "/lost\"", "\"State\":\"audit-errored\"", "\"Status\":400");
   }
 
   @Test

@@ -12,7 +12,7 @@ import io.spike.api.WhoCanAnswer;
 import io.spike.api.wire.AuditQueryCodecs;
 import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.Codec;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +35,7 @@ class AuditTrailIT {
   }
 
   private static AuditPage page(RawHttps client, String body) throws Exception {
-    Answer response = client.post(QUERY, body);
+    Response response = client.post(QUERY, body);
     assertThat(response.status()).as(response.body()).isEqualTo(200);
     return AuditQueryCodecs.PAGE.decode(response.body().getBytes(UTF_8));
   }
@@ -94,7 +94,7 @@ class AuditTrailIT {
     assertThat(page(auditor, "{}").records()).isNotEmpty().extracting(AuditRecord::tenant).containsOnly("trail-a");
     assertThat(page(auditor, "{\"path\":\"tenants/trail-b/x\"}").records()).isEmpty();
     assertThat(auditor.post(QUERY, "{\"tenant\":\"trail-b\"}").status()).isEqualTo(401);
-    assertThat(cluster.client(0, TestCluster.STRANGER + "/trail").post(QUERY, "{}").status()).isEqualTo(401);
+    assertThat(cluster.client(0, TestCluster.OUTSIDER + "/trail").post(QUERY, "{}").status()).isEqualTo(401);
   }
 
   private void policy(String name, String id, String path) throws Exception {
@@ -110,14 +110,14 @@ class AuditTrailIT {
     assertThat(node.post("/v1/acl/policy?action=delete", "{\"id\":\"trail-once\"}").status()).isEqualTo(200);
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all access records are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> cluster.node(each).journalBacklog().bytes() == 0);
     }
     assertThat(page(node, "{\"path\":\"trail-once\"}").records()).extracting(AuditRecord::operation)
         .containsExactly("policy delete", "policy put");
   }
 
   private static <T> T call(RawHttps client, String route, String body, Codec<T> codec) throws Exception {
-    Answer response = client.post(route, body);
+    Response response = client.post(route, body);
     assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
     return codec.decode(response.body().getBytes(UTF_8));
   }
@@ -155,7 +155,7 @@ class AuditTrailIT {
     assertThat(reader.post(SECRETS + "?action=get", "{\"path\":\"trail/leak\",\"version\":9}").status()).isEqualTo(404);
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all access records are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> cluster.node(each).journalBacklog().bytes() == 0);
     }
     assertThat(uses("{\"actor\":\"" + app + "\"}").stream().mapToLong(SecretUse::count).sum()).isEqualTo(3);
 
@@ -202,7 +202,7 @@ class AuditTrailIT {
         + "$\",\"pathPattern\":\"^x$\",\"permissions\":[\"read\"]}").status()).isEqualTo(200);
     assertThat(cluster.client(0, app).post(SECRETS + "?action=get", "{\"path\":\"" + secret + "\"}").status())
         .isEqualTo(200);
-    TestCluster.await("the access record is in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+    TestCluster.await("the access record is in the log", () -> cluster.node(0).journalBacklog().bytes() == 0);
 
     AuditRecord own = page(node, "{\"tenant\":\"trail-same\",\"operation\":\"policy put\"}").records().getFirst();
     assertThat(uses("{\"actor\":\"" + app + "\"}")).extracting(SecretUse::grant).containsExactly(own.position());
@@ -225,7 +225,7 @@ class AuditTrailIT {
     for (String prefix : List.of("trail/listed/", "tenants/trail-listed/", "trail/nothing/")) {
       assertThat(reader.post("/v1/secrets/names", "{\"prefix\":\"" + prefix + "\"}").status()).isEqualTo(200);
     }
-    TestCluster.await("the access records are in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+    TestCluster.await("the access records are in the log", () -> cluster.node(0).journalBacklog().bytes() == 0);
 
     assertThat(page(node, "{\"actor\":\"" + app + "\"}").records()).extracting(AuditRecord::path, AuditRecord::policy)
         .containsExactlyInAnyOrder(tuple("trail/listed/", "policy trail-lists version 1"),
@@ -247,7 +247,7 @@ class AuditTrailIT {
     assertThat(cluster.client(0, app + "/trail-below").post("/v1/secrets/names",
         "{\"prefix\":\"tenants/trail-below/\"}").status()).isEqualTo(200);
     assertThat(cluster.client(0, app + "/trail-all").post("/v1/secrets/names", "{}").body()).contains("tenants/");
-    TestCluster.await("the access records are in the log", () -> cluster.node(0).unrecorded().bytes() == 0);
+    TestCluster.await("the access records are in the log", () -> cluster.node(0).journalBacklog().bytes() == 0);
 
     assertThat(call(node, "/v1/audit/unused", "{}", AuditUseCodecs.UNUSED_ANSWER).policies())
         .extracting(UnusedAnswer.Unused::name).contains("trail-idle/trail-readers")
@@ -259,7 +259,7 @@ class AuditTrailIT {
     put("trail/replayed");
     String asOf = "X-Spike-As-Of: 1.1";
     for (String route : List.of(QUERY, "/v1/audit/uses", "/v1/audit/unused", "/v1/acl/simulate")) {
-      Answer refused = node.post(route, "{}", asOf);
+      Response refused = node.post(route, "{}", asOf);
       assertThat(refused.status()).as(route).isEqualTo(400);
       assertThat(refused.header("X-Spike-Message")).as(route)
           .startsWith("this audit query supports only the current state");

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.RestoreRequest;
 import io.spike.api.Routes;
 import io.spike.api.wire.OperatorCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.backup.SurvivorBackup;
 import io.spike.store.backup.Backup;
 import io.spike.store.backup.BackupFile;
@@ -50,14 +50,14 @@ class BackupIT {
       throws Exception {
     write(old, "backup/db", "before");
     TestCluster.await("a backup is possible", () -> old.node(0).store().backups().isSupported());
-    Answer saved = old.client(old.follower(), TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
+    Response saved = old.client(old.follower(), TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
     assertThat(saved.status()).isEqualTo(200);
     List<byte[]> chunks = new ArrayList<>();
     Backup backup = BackupFile.read(new ByteArrayInputStream(saved.bytes()), (_, chunk) -> chunks.add(chunk));
     assertThat(backup.signed()).isTrue();
     write(old, "backup/db", "behind the backup");
     List<byte[]> shards = shards(old);
-    Answer full = old.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.getFirst());
+    Response full = old.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.getFirst());
     assertThat(full.status()).isEqualTo(409);
     assertThat(full.header("X-Spike-Message")).contains("the cluster is not empty");
 
@@ -67,7 +67,7 @@ class BackupIT {
           .isEqualTo(401);
       assertThat(fresh.client(0, RESTORER).octets(Routes.BACKUP_RESTORE, new byte[]{1}).status()).isEqualTo(400);
       for (int i = 0; i < chunks.size(); i++) {
-        Answer response = fresh.client(i % 2, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.get(i));
+        Response response = fresh.client(i % 2, RESTORER).octets(Routes.BACKUP_RESTORE, chunks.get(i));
         assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
       }
       // The old cluster's threshold is two of three.
@@ -75,7 +75,7 @@ class BackupIT {
       assertThat(submitShard(fresh, 3, shards.get(2)).body()).contains("\"restored\":true");
       fresh.awaitServing();
 
-      Answer read = fresh.client(1, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/db\"}");
+      Response read = fresh.client(1, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/db\"}");
       assertThat(read.body()).isEqualTo("{\"data\":{\"v\":\"before\"}}");
       assertThat(read.header("X-Spike-Position")).startsWith("2.");
       assertThat(asOf(fresh, backup.position().toString()).body()).isEqualTo("{\"data\":{\"v\":\"before\"}}");
@@ -140,7 +140,7 @@ class BackupIT {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       TestCluster.await("a backup is possible", () -> cluster.node(0).store().backups().isSupported());
       Files.delete(data.resolve("nexus-1/backup"));
-      Answer response = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
+      Response response = cluster.client(0, TestCluster.SUPERUSER).octets(Routes.BACKUP_SAVE, new byte[0]);
       assertThat(response.status()).isEqualTo(503);
       assertThat(response.header("X-Spike-Message"))
           .isEqualTo("cannot write the backup to this node's disk; check the disk, or use another node");
@@ -156,7 +156,7 @@ class BackupIT {
       write(cluster, "backup/last", "acknowledged");
       assertThatThrownBy(() -> SurvivorBackup.write(survivor, file)).hasMessageContaining("stop it first");
       List<byte[]> shards = shards(cluster);
-      long end = cluster.shown().state().sequence();
+      long end = cluster.leaderStore().state().sequence();
       cluster.stop(0);
       cluster.stop(1);
       SurvivingLog log = SurvivorBackup.write(survivor, file);
@@ -189,8 +189,8 @@ class BackupIT {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.stop(0);
       Path leftover = Files.writeString(data.resolve("nexus-1/backup/left.backup"), "half of it");
-      cluster.needs(1L << 60);
-      assertThatThrownBy(() -> cluster.startAgain(0)).hasStackTraceContaining("NO_SPACE");
+      cluster.requireFreeSpace(1L << 60);
+      assertThatThrownBy(() -> cluster.restart(0)).hasStackTraceContaining("NO_SPACE");
       assertThat(leftover).doesNotExist();
     }
   }
@@ -203,7 +203,7 @@ class BackupIT {
     }
   }
 
-  private static Answer asOf(TestCluster cluster, String position) throws Exception {
+  private static Response asOf(TestCluster cluster, String position) throws Exception {
     return cluster.client(0, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"backup/db\"}",
         "X-Spike-As-Of: " + position);
   }
@@ -219,7 +219,7 @@ class BackupIT {
         .values());
   }
 
-  private static Answer submitShard(TestCluster cluster, int index, byte[] shard) throws Exception {
+  private static Response submitShard(TestCluster cluster, int index, byte[] shard) throws Exception {
     try (RestoreRequest request = new RestoreRequest(index, shard.clone())) {
       return cluster.client(0, RESTORER).post(Routes.OPERATOR_RESTORE,
           new String(OperatorCodecs.RESTORE_REQUEST.encode(request), UTF_8));

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
@@ -71,7 +71,7 @@ class CipherRotationIT {
     return cluster.client(node, TestCluster.SUPERUSER);
   }
 
-  private static Answer rotate(int node, String tenant, String... headers) throws IOException {
+  private static Response rotate(int node, String tenant, String... headers) throws IOException {
     return pilot(node).post(ROTATE, "{\"key\":\"cipher\",\"tenant\":\"" + tenant + "\"}", headers);
   }
 
@@ -121,7 +121,7 @@ class CipherRotationIT {
     List<byte[]> blobs = new ArrayList<>(encrypt(0));
     blobs.add(importGoKeyAndEncrypt());
     int follower = cluster.follower();
-    Answer rotated = rotate(follower, "", "X-Spike-Request-Id: once");
+    Response rotated = rotate(follower, "", "X-Spike-Request-Id: once");
     assertThat(rotated.body()).isEqualTo("{\"epoch\":" + (before + 1) + "}");
     assertThat(cipherEpoch(follower)).isEqualTo(before + 1);
     blobs.addAll(encrypt(1));
@@ -139,7 +139,7 @@ class CipherRotationIT {
     }
     for (int node = 0; node < 3; node++) {
       cluster.stop(node);
-      cluster.startAgain(node);
+      cluster.restart(node);
       cluster.awaitServing();
     }
     blobs.addAll(encrypt(2));
@@ -153,7 +153,7 @@ class CipherRotationIT {
   void laggingNodeWaitsForNewCipherKey() throws Exception {
     int leader = cluster.leader();
     int lagging = cluster.follower();
-    List<Future<Answer>> waiting = new ArrayList<>();
+    List<Future<Response>> waiting = new ArrayList<>();
     List<byte[]> old = encrypt(leader);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.node(lagging).store().log().withApplyPaused(() -> {
@@ -173,7 +173,7 @@ class CipherRotationIT {
           throw new AssertionError(e);
         }
       });
-      for (Future<Answer> response : waiting) {
+      for (Future<Response> response : waiting) {
         assertThat(response.get().status()).as(response.get().toString()).isEqualTo(200);
       }
     }
@@ -181,10 +181,10 @@ class CipherRotationIT {
 
   @Test
   void rotationRequiresSuperuserAndValidRequest() throws Exception {
-    assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"cipher\"}").status()).isEqualTo(401);
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(ROTATE, "{\"key\":\"cipher\"}").status()).isEqualTo(401);
     assertThat(rotate(0, "nobody").status()).isEqualTo(404);
     assertThat(rotate(0, "No").status()).isEqualTo(400);
-    Answer withDropFlag = pilot(0).post(ROTATE, "{\"key\":\"cipher\",\"dropOldRecovery\":true}");
+    Response withDropFlag = pilot(0).post(ROTATE, "{\"key\":\"cipher\",\"dropOldRecovery\":true}");
     assertThat(withDropFlag.status()).isEqualTo(400);
     assertThat(withDropFlag.header("X-Spike-Message")).isEqualTo("dropOldRecovery applies only to root key rotation");
   }

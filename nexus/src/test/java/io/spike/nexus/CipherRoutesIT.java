@@ -3,7 +3,7 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.crypto.Crypto;
 import io.spike.store.crypto.SecretBytes;
 import java.util.Arrays;
@@ -40,7 +40,7 @@ class CipherRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private static void assertResponse(Answer response, int status, String body) {
+  private static void assertResponse(Response response, int status, String body) {
     assertThat(response.body()).isEqualTo(body);
     assertThat(response.status()).isEqualTo(status);
   }
@@ -56,11 +56,11 @@ class CipherRoutesIT {
 
   @Test
   void blobDecryptsInBothModesOnEveryNode(TestCluster cluster) throws Exception {
-    Answer json = pilot.post(ENCRYPT, "{\"plaintext\":\"c3Bpa2U=\",\"algorithm\":\"whatever\"}");
+    Response json = pilot.post(ENCRYPT, "{\"plaintext\":\"c3Bpa2U=\",\"algorithm\":\"whatever\"}");
     Matcher encrypted = ENCRYPTED.matcher(json.body());
     assertThat(encrypted.matches()).as(json.body()).isTrue();
     assertThat(json.header("Content-Type")).isEqualTo("application/json");
-    Answer stream = pilot.octets(ENCRYPT, "spike".getBytes(UTF_8));
+    Response stream = pilot.octets(ENCRYPT, "spike".getBytes(UTF_8));
     assertThat(stream.status()).isEqualTo(200);
     assertThat(stream.header("Content-Type")).isEqualTo("application/octet-stream");
     assertThat(stream.bytes()).hasSize(1 + 12 + 5 + 16).startsWith(1);
@@ -106,15 +106,15 @@ class CipherRoutesIT {
   @Test
   void oversizedInputIsRejectedInBothModes() throws Exception {
     String failed = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"api_bad_request\"}";
-    Answer stream = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
+    Response stream = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
     assertResponse(stream, 400, failed);
     assertThat(stream.header("X-Spike-Message")).isEqualTo("plaintext must be at most 65536 bytes");
-    Answer json = pilot.post(ENCRYPT, "{\"plaintext\":\"" + base64(new byte[LIMIT + 1]) + "\"}");
+    Response json = pilot.post(ENCRYPT, "{\"plaintext\":\"" + base64(new byte[LIMIT + 1]) + "\"}");
     assertResponse(json, 400, failed);
     assertThat(json.header("X-Spike-Message")).isEqualTo("plaintext must be at most 65536 bytes, not 65537");
     byte[] blob = new byte[13 + LIMIT + 17];
     blob[0] = 1;
-    for (Answer response : new Answer[]{pilot.octets(DECRYPT, blob), pilot.post(DECRYPT, decryptRequest(1, blob))}) {
+    for (Response response : new Response[]{pilot.octets(DECRYPT, blob), pilot.post(DECRYPT, decryptRequest(1, blob))}) {
       assertResponse(response, 400, "{\"plaintext\":null,\"err\":\"api_bad_request\"}");
       assertThat(response.header("X-Spike-Message"))
           .startsWith("ciphertext must be at most 65552 bytes, including its tag");
@@ -129,7 +129,7 @@ class CipherRoutesIT {
       "01000102030405060708090a0b,decryption failed", "01000102030405060708090a0baabb,decryption failed",
       "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c,decryption failed"})
   void malformedBlobIsRejectedWithTextBody(String hex, String expectedBody) throws Exception {
-    Answer response = pilot.octets(DECRYPT, HexFormat.of().parseHex(hex));
+    Response response = pilot.octets(DECRYPT, HexFormat.of().parseHex(hex));
     assertResponse(response, 400, expectedBody + "\n");
     assertThat(response.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
     assertThat(response.header("X-Content-Type-Options")).isEqualTo("nosniff");
@@ -152,7 +152,7 @@ class CipherRoutesIT {
 
   @Test
   void streamModeRequiresExactContentType() throws Exception {
-    Answer parameter = pilot.octets(ENCRYPT, "x".getBytes(UTF_8));
+    Response parameter = pilot.octets(ENCRYPT, "x".getBytes(UTF_8));
     assertThat(parameter.status()).isEqualTo(200);
     String json = "{\"plaintext\":\"c3Bpa2U=\"}";
     byte[] head = ("POST " + ENCRYPT + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/octet-stream; a=b\r\n"
@@ -166,7 +166,7 @@ class CipherRoutesIT {
 
   @Test
   void unauthorizedDecryptIsDeniedBeforeParsingBody(TestCluster cluster) throws Exception {
-    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.STRANGER);
+    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.OUTSIDER);
     String encryptDenied = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"access_unauthorized\"}";
     String decryptDenied = "{\"plaintext\":null,\"err\":\"access_unauthorized\"}";
     assertResponse(outsider.post(ENCRYPT, "{\"plaintext\":\"AA==\"}"), 401, encryptDenied);
@@ -244,7 +244,7 @@ class CipherRoutesIT {
     assertResponse(pilot.post(IMPORT, "{}"), 400, errorPrefix + "api_bad_request\"}");
     assertResponse(pilot.post(IMPORT, "{\"tenant\":\"A\",\"key\":\"" + key + "\"}"), 400, errorPrefix + "api_bad_request\"}");
     byte[] root = cluster.node(0).store().keys().rootKey().copy();
-    Answer rootKeyImport = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
+    Response rootKeyImport = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
     assertResponse(rootKeyImport, 400, errorPrefix + "api_bad_request\"}");
     assertThat(rootKeyImport.header("X-Spike-Message"))
         .isEqualTo("key is this cluster's root key and cannot be imported as a cipher key");

@@ -8,7 +8,7 @@ import io.spike.api.TenantGrantsAnswer.Grant;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.TenantGrantCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,12 +32,12 @@ class ClosedTenantIT {
   private RawHttps superuser;
   private RawHttps pilot;
 
-  private static Answer ok(Answer response) {
+  private static Response ok(Response response) {
     assertThat(response.status()).as("%s %s", response.header("X-Spike-Message"), response.body()).isEqualTo(200);
     return response;
   }
 
-  private static List<Grant> grants(Answer response) throws Exception {
+  private static List<Grant> grants(Response response) throws Exception {
     return TenantGrantCodecs.ANSWER.decode(ok(response).body().getBytes(UTF_8)).grants();
   }
 
@@ -68,7 +68,7 @@ class ClosedTenantIT {
       String target = route.path() + (route.action().isEmpty() ? "" : "?action=" + route.action());
       if (route.path().startsWith("/v1/store") || route.path().startsWith("/v1/secrets/")
           || route.path().startsWith("/v1/operator/import")) {
-        Answer response = superuser.post(target,
+        Response response = superuser.post(target,
             PUT.replace("{\"path", "{\"patch\":true,\"version\":1,\"versions\":[1],\"path"));
         assertThat(response.body()).as(target).doesNotContain("canary-vaulted");
       }
@@ -168,7 +168,7 @@ class ClosedTenantIT {
 
   @Test
   void operatorCannotCreateClosedTenantWithPolicies() throws Exception {
-    Answer refused = superuser.post(TENANTS, withPolicy("born-closed", ",\"closedToOperator\":true"));
+    Response refused = superuser.post(TENANTS, withPolicy("born-closed", ",\"closedToOperator\":true"));
 
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.header("X-Spike-Message")).contains("cannot add policies");

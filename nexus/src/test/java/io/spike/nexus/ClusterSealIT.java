@@ -3,7 +3,7 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.SealState;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.proposal.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,11 +33,11 @@ class ClusterSealIT {
       int follower = cluster.follower();
       assertThat(pilot(cluster, follower).post(SECRETS, "{\"path\":\"db/creds\",\"values\":{\"v\":\"x\"}}").status())
           .isEqualTo(200);
-      Answer denied = cluster.client(follower, TestCluster.STRANGER).post(SEAL, "{}");
+      Response denied = cluster.client(follower, TestCluster.OUTSIDER).post(SEAL, "{}");
       assertThat(denied.status()).isEqualTo(401);
       assertThat(denied.body()).isEqualTo("{\"err\":\"access_unauthorized\"}");
 
-      Answer sealed = pilot(cluster, follower).post(SEAL, "{}");
+      Response sealed = pilot(cluster, follower).post(SEAL, "{}");
       assertThat(sealed.status()).as(sealed.toString()).isEqualTo(200);
       assertThat(sealed.body()).isEqualTo("{}");
       awaitWiped(cluster);
@@ -45,7 +45,7 @@ class ClusterSealIT {
       for (int i = 0; i < 3; i++) {
         assertSealed(cluster, i);
       }
-      String earlyOutsider = TestCluster.STRANGER + "/before-the-restart";
+      String earlyOutsider = TestCluster.OUTSIDER + "/before-the-restart";
       assertThat(cluster.client(1, earlyOutsider).post(UNSEAL, "{}").status()).isEqualTo(401);
 
       for (int i = 0; i < 3; i++) {
@@ -59,13 +59,13 @@ class ClusterSealIT {
       for (int i = 0; i < 3; i++) {
         assertSealed(cluster, i);
       }
-      String outsider = TestCluster.STRANGER + "/sealed";
+      String outsider = TestCluster.OUTSIDER + "/sealed";
       for (String route : List.of(UNSEAL, "/v1/operator/recover", "/v1/operator/restore")) {
         assertThat(cluster.client(0, outsider).post(route, "{}").status()).as(route).isEqualTo(401);
       }
       awaitWiped(cluster);
 
-      Answer open = pilot(cluster, cluster.follower()).post(UNSEAL, "{}");
+      Response open = pilot(cluster, cluster.follower()).post(UNSEAL, "{}");
       assertThat(open.status()).as(open.toString()).isEqualTo(200);
       assertThat(open.body()).isEqualTo("{}");
       cluster.awaitServing();
@@ -91,7 +91,7 @@ class ClusterSealIT {
       for (int i = 0; i < 3; i++) {
         cluster.restartKeeper(i);
       }
-      Answer refused = pilot(cluster, 0).post(UNSEAL, "{}");
+      Response refused = pilot(cluster, 0).post(UNSEAL, "{}");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("sealed");
       assertThat(refused.header("X-Spike-Message")).contains("cannot reconstruct the root key from the Keepers");
@@ -125,21 +125,21 @@ class ClusterSealIT {
   /** A sealed node never responds with 404, whether or not the path exists. */
   private static void assertSealed(TestCluster cluster, int node) throws Exception {
     for (String path : List.of("db/creds", "nowhere", "tenants/nobody/x")) {
-      Answer response = pilot(cluster, node).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");
+      Response response = pilot(cluster, node).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");
       assertThat(response.status()).isEqualTo(503);
       assertThat(response.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
       assertThat(response.header("X-Spike-Message")).startsWith("sealed by an operator");
     }
     assertThat(pilot(cluster, node).post("/v1/no/such/route", "{}").status()).isEqualTo(503);
     for (String path : List.of("secret/data/x", "secret/metadata/x", "secret/metadata?list=true", "kv/data/x")) {
-      RawHttps.Answer vaultResponse = pilot(cluster, node).text("GET", "/v1/" + path, "");
+      RawHttps.Response vaultResponse = pilot(cluster, node).text("GET", "/v1/" + path, "");
       assertThat(vaultResponse.status()).as("never 404 to clients of Vault: %s", path).isEqualTo(503);
       assertThat(vaultResponse.body()).startsWith("{\"errors\":[\"Vault is sealed");
     }
     assertThat(pilot(cluster, node).text("GET", "/v1/sys/health", "").status()).isEqualTo(503);
     assertThat(pilot(cluster, node).text("GET", "/v1/sys/seal-status", "").body()).contains("\"sealed\":true");
     assertThat(pilot(cluster, node).text("GET", "/secrets/db%2Fcreds", "").status()).as("never 404").isEqualTo(503);
-    Answer health = cluster.client(node, TestCluster.STRANGER).get("/health");
+    Response health = cluster.client(node, TestCluster.OUTSIDER).get("/health");
     assertThat(health.status()).isEqualTo(503);
     assertThat(health.body()).contains("\"sealed\":true,\"sealedByOperator\":true");
     assertThat(pilot(cluster, node).get("/v1/cluster").body()).contains("\"seal\":\"sealed-by-operator\"");

@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.log.LogStore;
 import io.spike.store.rocks.Change;
@@ -89,8 +89,8 @@ class ComparisonIT {
   }
 
   private static void assertRecovers(TestCluster cluster, int corrupted, int healthy) throws Exception {
-    cluster.startAgain(corrupted);
-    await("the node recovers with the same state", () -> cluster.node(corrupted).state().serves()
+    cluster.restart(corrupted);
+    await("the node recovers with the same state", () -> cluster.node(corrupted).state().isServing()
         && Arrays.equals(root(cluster, corrupted), root(cluster, healthy)));
     put(cluster, corrupted, "again");
     assertThat(cluster.halts()).containsOnlyKeys(corrupted);
@@ -170,7 +170,7 @@ class ComparisonIT {
   }
 
   private static void put(TestCluster cluster, int node, String path) throws Exception {
-    Answer response = cluster.client(node, TestCluster.SUPERUSER).post(SECRETS,
+    Response response = cluster.client(node, TestCluster.SUPERUSER).post(SECRETS,
         "{\"path\":\"" + path + "\",\"values\":{\"v\":\"1\"}}");
     assertThat(response.status()).as(response.body()).isEqualTo(200);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Routes;
 import io.spike.identity.Role;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.api.spike.SpikeRoute;
 import java.io.IOException;
@@ -60,7 +60,7 @@ class CrossTenantMatrixIT {
   private static final List<Query> VAULT = List.of(vault(Operation.SECRET_GET, "GET data/FOLDERdb"),
       vault(Operation.SECRET_PUT, "POST data/FOLDERdb"), vault(Operation.SECRET_NAMES, "LIST metadata/FOLDER"),
       vault(Operation.SECRET_METADATA, "GET metadata/FOLDERdb"),
-      vault(Operation.SECRET_TERMS, "POST metadata/FOLDERdb"),
+      vault(Operation.SECRET_METADATA_UPDATE, "POST metadata/FOLDERdb"),
       vault(Operation.SECRET_DELETE, "DELETE data/FOLDERdb"),
       vault(Operation.SECRET_DESTROY, "DELETE metadata/FOLDERdb"));
 
@@ -70,12 +70,12 @@ class CrossTenantMatrixIT {
   private record Query(Operation operation, String text, Sender sender) {
 
     private interface Sender {
-      Answer send(String tenant, String sequence, RawHttps client) throws IOException;
+      Response send(String tenant, String sequence, RawHttps client) throws IOException;
     }
 
     /** The request's text, if its response leaks the canary. */
     private Optional<String> leak(String tenant, String sequence, RawHttps client) throws IOException {
-      Answer response = sender.send(tenant, sequence, client);
+      Response response = sender.send(tenant, sequence, client);
       assertThat(response.status()).as(text).isNotIn(0, 500);
       return (response.body() + response.headers()).contains(CANARY) ? Optional.of(text) : Optional.empty();
     }
@@ -103,7 +103,7 @@ class CrossTenantMatrixIT {
     return tenant.isEmpty() ? "matrix/" : "tenants/" + tenant + "/";
   }
 
-  private static Answer ok(Answer response) {
+  private static Response ok(Response response) {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return response;
   }

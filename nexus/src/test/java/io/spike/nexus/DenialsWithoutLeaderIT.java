@@ -33,22 +33,22 @@ class DenialsWithoutLeaderIT {
   @Test
   void aggregatedDenialsAreSavedWhileLogIsUnavailable(TestCluster cluster, @TempDir Path directory)
       throws Exception {
-    EventStore store = cluster.shown();
+    EventStore store = cluster.leaderStore();
     InstantSource clock = InstantSource.fixed(Instant.now().plusSeconds(60));
     Writer unavailable = new Writer(store, (_, _) -> CompletableFuture.failedFuture(new TimeoutException()), clock);
     Authorizer authorizer = new Authorizer(cluster.roles, (_, _, _) -> Optional.empty(),
         new OperatorGrants(store, new Reader(store, cluster.node(0).raft()::confirmRead, clock), unavailable, clock));
     Permissions outsider = new Permissions(authorizer,
-        new Access(authorizer.principal(SpiffeId.parse(TestCluster.STRANGER)), Operation.SECRET_GET, "db"), "");
-    DeniedException denial = catchThrowableOfType(DeniedException.class, () -> outsider.on(store.state()));
+        new Access(authorizer.principal(SpiffeId.parse(TestCluster.OUTSIDER)), Operation.SECRET_GET, "db"), "");
+    DeniedException denial = catchThrowableOfType(DeniedException.class, () -> outsider.authorize(store.state()));
 
     try (
         Denials denials = new Denials(store, unavailable, clock, "node", "spiffe://spike.ist/spike/nexus", directory)) {
       for (int i = 0; i < RECORDED_SINGLY; i++) {
-        assertThatThrownBy(() -> denials.of(denial, "single", Call.deadlineFromNow()))
+        assertThatThrownBy(() -> denials.record(denial, "single", Call.deadlineFromNow()))
             .isInstanceOf(TimeoutException.class);
       }
-      denials.of(denial, "aggregated", Call.deadlineFromNow());
+      denials.record(denial, "aggregated", Call.deadlineFromNow());
 
       TestCluster.await("the aggregate is on disk",
           () -> directory.toFile().list((_, name) -> name.endsWith(".denials")).length == 1);

@@ -38,7 +38,7 @@ class ErasureIT {
       RawHttps client = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
       assertThat(put(client, "gone", "first").status()).isEqualTo(200);
       assertThat(put(client, "gone", "second").status()).isEqualTo(200);
-      EventStore store = cluster.shown();
+      EventStore store = cluster.leaderStore();
       byte[] destroyed = stored(store, "gone", 1);
       byte[] kept = stored(store, "gone", 2);
       long sequence = store.secrets().find(0, "gone").orElseThrow().version(1).orElseThrow().sequence();
@@ -61,7 +61,7 @@ class ErasureIT {
       NexusNode restarted = cluster.node(stopped);
       // The node either replays the log padding that the others got, or the leader pads the log again.
       Awaitility.await("the node serves requests").atMost(LIMIT).until(() -> {
-        boolean serves = restarted.state().serves();
+        boolean serves = restarted.state().isServing();
         assertThat(serves && !hasErased(cluster, "nexus-" + (stopped + 1))).as("serves requests before it has erased").isFalse();
         return serves;
       });
@@ -97,7 +97,7 @@ class ErasureIT {
       String name = "nexus-" + (rebuilt + 1);
       Path files = directory.resolve(name);
       cluster.stop(rebuilt);
-      cluster.startAgain(rebuilt);
+      cluster.restart(rebuilt);
       Awaitility.await().atMost(LIMIT).until(() -> {
         cluster.node(leader).raft().padLog();
         return hasErased(cluster, name);
@@ -107,8 +107,8 @@ class ErasureIT {
 
       cluster.node(rebuilt).raft().fence("a test wants it replaced");
       Awaitility.await().atMost(LIMIT).until(() -> cluster.halts().containsKey(rebuilt));
-      cluster.startAgain(rebuilt);
-      Awaitility.await().atMost(LIMIT).until(() -> cluster.node(rebuilt).state().serves());
+      cluster.restart(rebuilt);
+      Awaitility.await().atMost(LIMIT).until(() -> cluster.node(rebuilt).state().isServing());
       assertThat(isIn(files, destroyed)).as("serves requests before it has erased").isFalse();
       assertThat(hasErased(cluster, name)).isTrue();
       assertThat(files.resolve("store.replaced")).as("kept, since it was erased before").isDirectory();
@@ -120,7 +120,7 @@ class ErasureIT {
     return LongStream.rangeClosed(1, store.state().sequence()).mapToObj(at -> store.log().requireEntry(at).event());
   }
 
-  private static RawHttps.Answer put(RawHttps client, String path, String value) throws Exception {
+  private static RawHttps.Response put(RawHttps client, String path, String value) throws Exception {
     return client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
   }
 

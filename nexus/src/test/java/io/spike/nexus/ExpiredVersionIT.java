@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedCluster.class)
 class ExpiredVersionIT {
 
-  private static final String READER = TestCluster.STRANGER + "/ended";
+  private static final String READER = TestCluster.OUTSIDER + "/ended";
   private static final String GET = "/v1/store/secrets?action=get";
   private static final String WRITE = "/v1/secrets/write";
 
@@ -32,7 +32,7 @@ class ExpiredVersionIT {
   private String writeExpired(String path) throws IOException {
     assertThat(superuser.text("PUT", "/v1/secret/metadata/" + path, "{\"delete_version_after\":\"1ms\"}").status())
         .isEqualTo(204);
-    Answer written = superuser.post(WRITE, "{\"path\":\"" + path + "\",\"values\":{\"old\":\"1\"}}");
+    Response written = superuser.post(WRITE, "{\"path\":\"" + path + "\",\"values\":{\"old\":\"1\"}}");
     assertThat(written.status()).isEqualTo(200);
     TestCluster.await("the version has expired", () -> {
       try {
@@ -55,7 +55,7 @@ class ExpiredVersionIT {
   void patchDoesNotReviveExpiredValues() throws Exception {
     writeExpired("ended/patched");
     for (String cas : new String[]{"", ",\"cas\":1"}) {
-      Answer patched = reader.post(WRITE,
+      Response patched = reader.post(WRITE,
           "{\"path\":\"ended/patched\",\"patch\":true,\"values\":{\"new\":\"2\"}" + cas + "}");
       assertThat(patched.status()).isEqualTo(404);
       assertThat(patched.header("X-Spike-Message"))

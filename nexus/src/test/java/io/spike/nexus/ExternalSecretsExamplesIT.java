@@ -9,7 +9,7 @@ import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.nexus.ExternalSecretsReplay.Node;
 import io.spike.nexus.ExternalSecretsReplay.UpdateFailed;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +64,8 @@ class ExternalSecretsExamplesIT {
     return String.join("---\n", example("vault.yaml"), example("webhook.yaml"), example("push.yaml"));
   }
 
-  private Answer post(String route, String body) throws IOException {
-    Answer response = admin.post(route, body);
+  private Response post(String route, String body) throws IOException {
+    Response response = admin.post(route, body);
     assertThat(response.status()).as("%s: %s", route, response.header(Headers.MESSAGE)).isEqualTo(200);
     return response;
   }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -173,7 +173,7 @@ final class ExternalSecretsReplay {
     Node variables = new Node(Map.of("remoteRef", escaped, credential.text("name"),
         Objects.requireNonNull(secrets.get(credential.text("secretRef.name")))));
     URI url = URI.create(expand(provider.text("url"), variables));
-    Answer response = server.text("GET", url.getRawPath() + "?" + url.getRawQuery(), "",
+    Response response = server.text("GET", url.getRawPath() + "?" + url.getRawQuery(), "",
         provider.at("headers").strings().entrySet().stream()
             .map(header -> header.getKey() + ": " + expand(header.getValue(), variables)).toArray(String[]::new));
     return interpret(response).at(provider.text("result.jsonPath").substring("$.".length()));
@@ -184,7 +184,7 @@ final class ExternalSecretsReplay {
   }
 
   /** Both providers take every 404 to mean that the secret is gone. */
-  private static Node interpret(Answer response) throws Exception {
+  private static Node interpret(Response response) throws Exception {
     if (response.status() == 404 || response.status() == 204) {
       return new Node(null);
     }
@@ -212,7 +212,7 @@ final class ExternalSecretsReplay {
           JSONObjectUtils.toJSONString(Map.of("jwt", jwt, "role", auth.text("role"))), "")).text("auth.client_token");
     }
 
-    private Answer request(String method, String path, String body, String vaultToken) throws IOException {
+    private Response request(String method, String path, String body, String vaultToken) throws IOException {
       return server.text(method, "/v1/" + path, body, "X-Vault-Request: true",
           "X-Vault-Namespace: " + provider.text("namespace"), "X-Vault-Token: " + vaultToken);
     }

@@ -24,14 +24,14 @@ class FeatureLevelTaskIT {
       cluster.bootstrap(false).run();
       cluster.awaitServing();
       assertThat(level(cluster, cluster.leader())).isEqualTo(FeatureLevel.FIRST);
-      RawHttps.Answer early = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/acl/policy",
+      RawHttps.Response early = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/acl/policy",
           "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\",\"pathPattern\":\"^a$\",\"permissions\":[\"put\"]}");
       assertThat(early.status()).isEqualTo(503);
       assertThat(early.header("X-Spike-Message")).contains("requires level " + FeatureLevel.PUT_PERMISSION);
-      RawHttps.Answer re2 = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/acl/policy",
+      RawHttps.Response re2 = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/acl/policy",
           "{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/(b|c)$\",\"pathPattern\":\"^a$\",\"permissions\":[\"read\"]}");
       assertThat(re2.header("X-Spike-Message")).contains("requires level " + FeatureLevel.RE2_ID_PATTERNS);
-      RawHttps.Answer typed = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/secrets/typed/write",
+      RawHttps.Response typed = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post("/v1/secrets/typed/write",
           "{\"path\":\"a\",\"attributes\":{\"type\":\"workload\",\"spiffeId\":\"spiffe://a/b\"}}");
       assertThat(typed.header("X-Spike-Message")).contains("requires level " + FeatureLevel.SECRET_ATTRIBUTES);
 

@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,7 +30,7 @@ class ImportRouteIT {
     leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
   }
 
-  private static void assertResponse(Answer response, int status, String body) {
+  private static void assertResponse(Response response, int status, String body) {
     assertThat(response.body()).isEqualTo(body);
     assertThat(response.status()).isEqualTo(status);
   }
@@ -41,7 +41,7 @@ class ImportRouteIT {
         + "\"secretCreatedTime\":\"2025-12-31T00:00:00Z\",\"maxVersions\":3" + extraFields + "}";
   }
 
-  private void assertRefused(Answer response, int status, String code, String message) {
+  private void assertRefused(Response response, int status, String code, String message) {
     assertResponse(response, status, REFUSED + code + "\"}");
     assertThat(response.header("X-Spike-Message")).isEqualTo(message);
   }
@@ -69,7 +69,7 @@ class ImportRouteIT {
 
   @Test
   void asOfReadBeforeImportIgnoresImportedVersions() throws Exception {
-    Answer before = follower.post(PUT, "{\"path\":\"imported/before\",\"values\":{}}");
+    Response before = follower.post(PUT, "{\"path\":\"imported/before\",\"values\":{}}");
     assertResponse(follower.post(IMPORT, version("imported/b", 1, "")), 200, IMPORTED);
     String asOf = "X-Spike-As-Of: " + before.header("X-Spike-Position");
     assertThat(follower.post(GET, "{\"path\":\"imported/b\"}", asOf).status()).isEqualTo(404);
@@ -143,7 +143,7 @@ class ImportRouteIT {
 
   @Test
   void importRejectsBadCallerOrFields(TestCluster cluster) throws Exception {
-    assertResponse(cluster.client(0, TestCluster.STRANGER).post(IMPORT, version("imported/e", 1, "")), 401,
+    assertResponse(cluster.client(0, TestCluster.OUTSIDER).post(IMPORT, version("imported/e", 1, "")), 401,
         REFUSED + "access_unauthorized\"}");
     assertRefused(follower.post(IMPORT, version("imported/e", 1, ",\"version\":0")), 400, "api_bad_request",
         "version must be at least 1, not 0");

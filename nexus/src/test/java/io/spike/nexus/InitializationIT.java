@@ -11,7 +11,7 @@ import io.spike.keeper.KeeperClient;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShareSet;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
 import io.spike.store.cluster.ClusterEvent;
 import io.spike.store.crypto.Crypto;
@@ -39,7 +39,7 @@ class InitializationIT {
   @TempDir
   Path data;
 
-  private static Answer verify(TestCluster cluster, SecretBytes key) throws Exception {
+  private static Response verify(TestCluster cluster, SecretBytes key) throws Exception {
     byte[] encrypted = Crypto.encrypt(key, new byte[0], TEXT);
     byte[] body = KeeperCodecs.VERIFY_REQUEST
         .encode(new VerifyRequest(Arrays.copyOf(encrypted, 12), Arrays.copyOfRange(encrypted, 12, encrypted.length)));
@@ -74,17 +74,17 @@ class InitializationIT {
   void uninitializedNodeReturns503() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.leader();
-      RawHttps client = cluster.client(0, TestCluster.STRANGER);
+      RawHttps client = cluster.client(0, TestCluster.OUTSIDER);
 
       for (String path : new String[]{"/v1/store/secrets", "/v1/nowhere"}) {
-        Answer response = client.post(path, "");
+        Response response = client.post(path, "");
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
         assertThat(response.header("X-Spike-Reason")).isEqualTo("uninitialized");
       }
       assertThat(client.get("/v1/store/secrets").status()).isEqualTo(400);
       assertThat(client.get("/health").status()).isEqualTo(501);
-      Answer nodes = cluster.client(0, TestCluster.SUPERUSER).get("/v1/cluster");
+      Response nodes = cluster.client(0, TestCluster.SUPERUSER).get("/v1/cluster");
       assertThat(nodes.status()).isEqualTo(200);
       assertThat(nodes.body()).contains("\"initialized\":false").contains("\"seal\":\"uninitialized\"");
     }
@@ -135,16 +135,16 @@ class InitializationIT {
       contribute(cluster, loser, 1, 2);
       contribute(cluster, winner, 2, 3);
 
-      Answer early = verify(cluster, loser);
+      Response early = verify(cluster, loser);
       assertThat(early.status()).isEqualTo(503);
       assertThat(early.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
 
-      Answer won = verify(cluster, winner);
+      Response won = verify(cluster, winner);
       assertThat(won.body())
           .isEqualTo("{\"hash\":\"" + HexFormat.of().formatHex(Crypto.sha256(TEXT)) + "\"}");
       assertThat(won.status()).isEqualTo(200);
 
-      Answer late = verify(cluster, loser);
+      Response late = verify(cluster, loser);
       assertThat(late.status()).isEqualTo(500);
       assertThat(late.body()).isEqualTo("{\"hash\":\"\",\"err\":\"api_internal_error\"}");
       assertThat(initializations(cluster)).isEqualTo(1);
@@ -158,14 +158,14 @@ class InitializationIT {
       contribute(cluster, key, 1, 2, 3);
       cluster.stopKeeper(2);
 
-      Answer early = verify(cluster, key);
+      Response early = verify(cluster, key);
       assertThat(early.status()).isEqualTo(503);
       assertThat(early.header("X-Spike-Reason")).isEqualTo("uninitialized");
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets", "{\"path\":\"a\"}").status())
           .isEqualTo(503);
 
       cluster.restartKeeper(2);
-      TestCluster.await("the Keeper has its shard", () -> cluster.node(0).state().serves());
+      TestCluster.await("the Keeper has its shard", () -> cluster.node(0).state().isServing());
       assertThat(verify(cluster, key).status()).isEqualTo(200);
     }
   }
@@ -191,7 +191,7 @@ class InitializationIT {
   void verifyRejectsBadFields() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.leader();
-      Answer response = cluster.client(0, TestCluster.BOOTSTRAP).post("/v1/bootstrap/verify",
+      Response response = cluster.client(0, TestCluster.BOOTSTRAP).post("/v1/bootstrap/verify",
           "{\"nonce\":\"AAAA\",\"ciphertext\":\"AAAA\"}");
       assertThat(response.status()).isEqualTo(400);
       assertThat(response.body()).isEqualTo("{\"hash\":\"\",\"err\":\"api_bad_request\"}");

@@ -45,23 +45,23 @@ class Invariant02SealedReplicaIT {
       EventStore sealed = cluster.node(SEALED).store();
       TestCluster.await("all nodes have the same state root", () -> sameRoots(cluster));
       assertThat(sealed.unsealing().isUnsealed()).isFalse();
-      RawHttps.Answer refused = cluster.client(SEALED, TestCluster.SUPERUSER).post(SECRETS + "?action=get",
+      RawHttps.Response refused = cluster.client(SEALED, TestCluster.SUPERUSER).post(SECRETS + "?action=get",
           "{\"path\":\"after/transfer\"}");
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("sealed");
       TestCluster.await("the log is signed", () -> sealed.log().head().size() > 0);
       assertThat(SignedCheckpoint.parse(
-          cluster.client(SEALED, TestCluster.STRANGER).get("/v1/audit/checkpoint").body())).isPresent();
+          cluster.client(SEALED, TestCluster.OUTSIDER).get("/v1/audit/checkpoint").body())).isPresent();
 
       RawHttps pilot = cluster.client(SEALED, TestCluster.SUPERUSER);
-      RawHttps.Answer proof = pilot.post("/v1/audit/prove", "{\"sequence\":3}");
+      RawHttps.Response proof = pilot.post("/v1/audit/prove", "{\"sequence\":3}");
       assertThat(proof.status()).isEqualTo(200);
       assertThat(proof.body()).contains("\"sequence\":3,", "\"inclusion\":[\"", "\"parts\":[]", "\"path\":null");
       assertThat(pilot.post("/v1/audit/consistency", "{\"size\":1}").body()).startsWith("{\"checkpoint\":\"spike/")
           .contains("\"consistency\":[\"");
-      RawHttps.Answer log = pilot.post("/v1/audit/log", "{}");
+      RawHttps.Response log = pilot.post("/v1/audit/log", "{}");
       assertThat(log.body()).contains("\"SecretDestroyed\"").doesNotContain("pepsi", "after/transfer", "superuser");
-      assertThat(cluster.client(SEALED, TestCluster.STRANGER).post("/v1/audit/log", "{}").status()).isEqualTo(401);
+      assertThat(cluster.client(SEALED, TestCluster.OUTSIDER).post("/v1/audit/log", "{}").status()).isEqualTo(401);
 
       EventStore open = cluster.node(cluster.leader()).store();
       assertThat(sealed.unsealing().unseal(open.keys().rootKey().duplicate())).isTrue();
@@ -79,7 +79,7 @@ class Invariant02SealedReplicaIT {
           () -> hasErased(cluster, "nexus-1") && hasErased(cluster, "nexus-2"));
       cluster.node(SEALED).raft().fence("a test wants it replaced");
       TestCluster.await("the node halts", () -> cluster.halts().containsKey(SEALED));
-      cluster.startAgain(SEALED);
+      cluster.restart(SEALED);
       TestCluster.await("the node has caught up", () -> sameRoots(cluster));
       put(cluster, "after/replacement", 1);
       TestCluster.await("the node replicates new entries", () -> sameRoots(cluster));

@@ -7,7 +7,7 @@ import io.spike.api.Headers;
 import io.spike.api.LogAnswer;
 import io.spike.api.LogEntry;
 import io.spike.api.wire.LogCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ class Invariant07AccessesRecordedIT {
     List<LogEntry> entries = new ArrayList<>();
     RawHttps client = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     for (long next = 1, newest = 1; next <= newest;) {
-      Answer response = client.post("/v1/audit/log", "{\"from\":" + next + ",\"kind\":\"AccessRecorded\"}");
+      Response response = client.post("/v1/audit/log", "{\"from\":" + next + ",\"kind\":\"AccessRecorded\"}");
       assertThat(response.status()).isEqualTo(200);
       LogAnswer page = LogCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
       entries.addAll(page.entries());
@@ -67,7 +67,7 @@ class Invariant07AccessesRecordedIT {
     for (int i = 0; i < 3; i++) {
       int node = i;
       TestCluster.await("the access records of node " + i + " answered is in the log",
-          () -> cluster.node(node).unrecorded().bytes() == 0);
+          () -> cluster.node(node).journalBacklog().bytes() == 0);
     }
   }
 
@@ -84,7 +84,7 @@ class Invariant07AccessesRecordedIT {
       int node = cluster.follower();
       sendRequests(cluster, node);
       cluster.stop(node);
-      cluster.startAgain(node);
+      cluster.restart(node);
       cluster.awaitServing();
       sendRequests(cluster, node);
       for (int i = 0; i < 3; i++) {
@@ -96,7 +96,7 @@ class Invariant07AccessesRecordedIT {
       assertThat(alone.post(ENCRYPT, "{}", id("alone"), Headers.CONSISTENCY + ": local").status()).isEqualTo(200);
       cluster.stop(node);
       for (int i = 0; i < 3; i++) {
-        cluster.startAgain(i);
+        cluster.restart(i);
       }
       cluster.awaitServing();
       awaitAllRecorded(cluster);

@@ -3,7 +3,7 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.store.EventStore;
@@ -24,7 +24,7 @@ class Invariant07DenialsRecordedIT {
 
   private static final Set<Operation> OPEN_TO_ALL = EnumSet.of(Operation.HEALTH_READ, Operation.CHECKPOINT_READ,
       Operation.SECRET_NAMES, Operation.WATCH, Operation.LOGIN, Operation.LOGIN_OPTIONS, Operation.TOKEN_CHANGE,
-      Operation.OFFER_READ);
+      Operation.CAPABILITIES_READ);
 
   /** Filters by caller, because the cluster is shared and aggregates of earlier tests can arrive late. */
   private static List<AuditEvent.AccessDenied> denialsSince(EventStore store, long sequence, String actorPrefix) {
@@ -47,16 +47,16 @@ class Invariant07DenialsRecordedIT {
   @Test
   void denialIsRecordedBeforeResponding401(TestCluster cluster)
       throws Exception {
-    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/one");
-    EventStore store = cluster.shown();
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/one");
+    EventStore store = cluster.leaderStore();
     long before = store.state().sequence();
 
-    Answer put = outsider.post("/v1/store/secrets", "{\"path\":\"a\",\"values\":{}}");
-    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/one")).hasSize(1);
-    Answer get = outsider.post("/v1/store/secrets?action=get", "{\"path\":\"a\"}");
-    Answer list = outsider.post("/v1/store/secrets?action=list", "{}");
-    Answer verify = outsider.post("/v1/bootstrap/verify", "{}");
-    Answer nodes = outsider.get("/v1/cluster");
+    Response put = outsider.post("/v1/store/secrets", "{\"path\":\"a\",\"values\":{}}");
+    assertThat(denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/one")).hasSize(1);
+    Response get = outsider.post("/v1/store/secrets?action=get", "{\"path\":\"a\"}");
+    Response list = outsider.post("/v1/store/secrets?action=list", "{}");
+    Response verify = outsider.post("/v1/bootstrap/verify", "{}");
+    Response nodes = outsider.get("/v1/cluster");
 
     assertThat(put.status()).isEqualTo(401);
     assertThat(put.body()).isEqualTo("{\"err\":\"access_unauthorized\"}");
@@ -65,30 +65,30 @@ class Invariant07DenialsRecordedIT {
     assertThat(list.body()).isEqualTo("{\"keys\":null,\"err\":\"access_unauthorized\"}");
     assertThat(verify.body()).isEqualTo("{\"hash\":\"\",\"err\":\"access_unauthorized\"}");
     assertThat(nodes.status()).isEqualTo(401);
-    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/one")).hasSize(5);
+    assertThat(denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/one")).hasSize(5);
   }
 
   @Test
   void everyRouteDeniesAndRecords(TestCluster cluster) throws Exception {
-    EventStore store = cluster.shown();
+    EventStore store = cluster.leaderStore();
     List<SpikeRoute<?>> routes = cluster.node(cluster.leader()).spike().routes().stream()
         .filter(route -> !OPEN_TO_ALL.contains(route.operation())).toList();
     assertThat(routes).hasSizeGreaterThan(6);
     for (SpikeRoute<?> route : routes) {
       // Use one caller per route, since a caller's denials beyond ten per second are aggregated.
-      String id = TestCluster.STRANGER + "/all/" + routes.indexOf(route);
+      String id = TestCluster.OUTSIDER + "/all/" + routes.indexOf(route);
       RawHttps outsider = cluster.client(cluster.leader(), id);
       long before = store.state().sequence();
       String target = Routes.withAction(route.path(), route.action());
-      Answer response = route.octets()
+      Response response = route.octets()
           ? outsider.octets(target, new byte[]{1})
           : route.method().equals("GET") ? outsider.get(target) : outsider.post(target, "{}");
 
       assertThat(response.status()).as(target).isEqualTo(401);
       assertThat(response.body()).as(target).contains("\"err\":\"access_unauthorized\"");
       assertThat(response.header("X-Spike-Message")).as("no reason").isEqualTo("permission denied");
-      assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/all/")).as(target).isNotEmpty();
-      List<OpenedDescriptor> descriptors = descriptorsSince(cluster.shown(), before, id);
+      assertThat(denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/all/")).as(target).isNotEmpty();
+      List<OpenedDescriptor> descriptors = descriptorsSince(cluster.leaderStore(), before, id);
       assertThat(descriptors).as(target).hasSize(1);
       assertThat(descriptors.getFirst().operation()).as(target).isEqualTo(route.operation().word());
       assertThat(descriptors.getFirst().policy()).as(target).matches("no policy allows [a-z]+|not of role /spike/[a-z/]+");
@@ -98,7 +98,7 @@ class Invariant07DenialsRecordedIT {
 
   @Test
   void checksRunInOrderJsonPermissionsFields(TestCluster cluster) throws Exception {
-    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/two");
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/two");
 
     assertThat(outsider.post("/v1/store/secrets", "{\"path\":\"no such path\"}").status()).isEqualTo(401);
     assertThat(outsider.post("/v1/store/secrets", "{").status()).isEqualTo(400);
@@ -107,8 +107,8 @@ class Invariant07DenialsRecordedIT {
 
   @Test
   void denialFloodIsAggregatedWithoutLoss(TestCluster cluster) throws Exception {
-    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/flood");
-    EventStore store = cluster.shown();
+    RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/flood");
+    EventStore store = cluster.leaderStore();
     long before = store.state().sequence();
     int calls = 60;
     List<Thread> callers = new ArrayList<>();
@@ -126,18 +126,18 @@ class Invariant07DenialsRecordedIT {
     }
 
     TestCluster.await("all denials are recorded",
-        () -> denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/flood").stream()
+        () -> denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/flood").stream()
             .mapToInt(AuditEvent.AccessDenied::count).sum() == calls);
-    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/flood")).hasSizeLessThan(calls);
+    assertThat(denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/flood")).hasSizeLessThan(calls);
   }
 
   @Test
   void followerRecordsDenials(TestCluster cluster) throws Exception {
-    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.STRANGER + "/three");
-    EventStore store = cluster.shown();
+    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.OUTSIDER + "/three");
+    EventStore store = cluster.leaderStore();
     long before = store.state().sequence();
 
     assertThat(outsider.post("/v1/store/secrets?action=delete", "{\"path\":\"a\"}").status()).isEqualTo(401);
-    assertThat(denialsSince(cluster.shown(), before, TestCluster.STRANGER + "/three")).hasSize(1);
+    assertThat(denialsSince(cluster.leaderStore(), before, TestCluster.OUTSIDER + "/three")).hasSize(1);
   }
 }

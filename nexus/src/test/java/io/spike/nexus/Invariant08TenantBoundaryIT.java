@@ -3,7 +3,7 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,7 +37,7 @@ class Invariant08TenantBoundaryIT {
         + "\",\"permissions\":[\"" + permission + "\"]}"));
   }
 
-  private static void ok(Answer response) {
+  private static void ok(Response response) {
     assertThat(response.status()).as(response.body()).isEqualTo(200);
   }
 
@@ -61,7 +61,7 @@ class Invariant08TenantBoundaryIT {
       "tenants/salt-archive/db", "tenants/\u0440epper/db", "tenants/pepper\u200b/db", "\uff54enants/pepper/db"})
   void noPathSpellingEscapesTenant(String path, TestCluster cluster) throws Exception {
     for (int node = 0; node < 3; node++) {
-      Answer response = cluster.client(node, APP).post(GET, "{\"path\":\"" + path + "\"}");
+      Response response = cluster.client(node, APP).post(GET, "{\"path\":\"" + path + "\"}");
       assertThat(response.status()).isIn(400, 401, 404);
       assertThat(response.body()).doesNotContain("of pepper");
     }

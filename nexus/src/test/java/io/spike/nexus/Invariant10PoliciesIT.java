@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
 import io.spike.store.entry.EntryKind;
 import io.spike.store.entry.Header;
@@ -29,7 +29,7 @@ class Invariant10PoliciesIT {
   private static final String NAME = "bob-may";
 
   private static void grant(RawHttps pilot, String permission) throws Exception {
-    Answer response = pilot.post(POLICY, "{\"name\":\"" + NAME + "\",\"spiffeidPattern\":\"^" + BOB.replace(".", "\\\\.")
+    Response response = pilot.post(POLICY, "{\"name\":\"" + NAME + "\",\"spiffeidPattern\":\"^" + BOB.replace(".", "\\\\.")
         + "$\",\"pathPattern\":\"^revoked/.*$\",\"permissions\":[\"" + permission + "\"]}");
     assertThat(response.status()).isEqualTo(200);
   }
@@ -82,7 +82,7 @@ class Invariant10PoliciesIT {
     AtomicLong denied = new AtomicLong();
     put(cluster.client(0, TestCluster.SUPERUSER), "begin");
     runConcurrently(cluster, bob -> {
-      Answer response = bob.post(SECRETS + "?action=get", "{\"path\":\"revoked/secret\"}");
+      Response response = bob.post(SECRETS + "?action=get", "{\"path\":\"revoked/secret\"}");
       assertThat(response.status()).as(response.toString()).isIn(200, 401);
       assertThat(response.body()).doesNotContain("hidden");
       (response.status() == 200 ? shown : denied).incrementAndGet();
@@ -110,7 +110,7 @@ class Invariant10PoliciesIT {
     EventStore store = cluster.node(cluster.leader()).store();
     long begin = store.state().sequence();
     runConcurrently(cluster, bob -> {
-      Answer response = bob.post(SECRETS, "{\"path\":\"revoked/written\",\"values\":{\"v\":\"bob\"}}");
+      Response response = bob.post(SECRETS, "{\"path\":\"revoked/written\",\"values\":{\"v\":\"bob\"}}");
       assertThat(response.status()).as(response.toString()).isIn(200, 401);
       written.addAndGet(response.status() == 200 ? 1 : 0);
     }, () -> {

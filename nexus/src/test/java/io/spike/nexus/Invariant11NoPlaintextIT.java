@@ -8,7 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -50,7 +50,7 @@ class Invariant11NoPlaintextIT {
     return numbers.stream().collect(Collectors.joining(","));
   }
 
-  private void collectMessage(Answer response) {
+  private void collectMessage(Response response) {
     messages.add(response.header("X-Spike-Message"));
   }
 
@@ -75,9 +75,9 @@ class Invariant11NoPlaintextIT {
 
     assertThat(messages).hasSize(2 * ROUTES_TRIED);
     assertThat(output).isNotEmpty();
-    TestCluster.await("the audit stream", () -> cluster.told.size() >= messages.size());
+    TestCluster.await("the audit stream", () -> cluster.auditLines.size() >= messages.size());
     output.addAll(messages);
-    output.addAll(cluster.told);
+    output.addAll(cluster.auditLines);
     for (String form : List.of(CANARY, BASE64, BASE64.substring(0, 20), HexFormat.of().formatHex(BYTES), numbers())) {
       assertThat(output).noneMatch(line -> line.contains(form));
     }
@@ -85,7 +85,7 @@ class Invariant11NoPlaintextIT {
 
   private void secrets(TestCluster cluster, int node) throws Exception {
     RawHttps pilot = cluster.client(node, TestCluster.SUPERUSER);
-    RawHttps outsider = cluster.client(node, TestCluster.STRANGER + "/plaintext");
+    RawHttps outsider = cluster.client(node, TestCluster.OUTSIDER + "/plaintext");
     String put = "/v1/store/secrets";
     String good = "{\"path\":\"plaintext\",\"values\":{\"k\":\"" + CANARY + "\"}}";
     collectMessage(pilot.post(put, good));
@@ -102,7 +102,7 @@ class Invariant11NoPlaintextIT {
 
   private void ciphers(TestCluster cluster, int node) throws Exception {
     RawHttps pilot = cluster.client(node, TestCluster.SUPERUSER);
-    RawHttps outsider = cluster.client(node, TestCluster.STRANGER + "/plaintext");
+    RawHttps outsider = cluster.client(node, TestCluster.OUTSIDER + "/plaintext");
     collectMessage(pilot.post("/v1/cipher/encrypt", "{\"plaintext\":\"" + BASE64 + "\"}"));
     collectMessage(pilot.post("/v1/cipher/encrypt", "{\"plaintext\":\"" + CANARY + "\"}"));
     collectMessage(outsider.octets("/v1/cipher/encrypt", BYTES));

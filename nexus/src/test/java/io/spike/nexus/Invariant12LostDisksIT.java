@@ -39,7 +39,7 @@ class Invariant12LostDisksIT {
 
   private static RestartingNode startAsServer(TestCluster cluster, int node) throws IOException {
     return new RestartingNode(() -> {
-      cluster.startAgain(node);
+      cluster.restart(node);
       return cluster.node(node);
     });
   }
@@ -62,7 +62,7 @@ class Invariant12LostDisksIT {
         assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets", "{}").header("X-Spike-Message"))
             .contains("spike status").doesNotContain(ADVICE);
 
-        cluster.startAgain(SURVIVOR);
+        cluster.restart(SURVIVOR);
         await("the survivor reports the lost quorum",
             () -> status(cluster, SURVIVOR).contains("no quorum can form, because nexus-1, nexus-2 lost their data"));
 
@@ -70,7 +70,7 @@ class Invariant12LostDisksIT {
             .decode(status(cluster, SURVIVOR).getBytes(StandardCharsets.UTF_8));
         assertThat(status.initialized()).isTrue();
         assertThat(status.keepers()).extracting(ClusterKeeper::state).containsOnly(KeeperState.UNKNOWN);
-        assertThat(cluster.node(SURVIVOR).state().serves()).isFalse();
+        assertThat(cluster.node(SURVIVOR).state().isServing()).isFalse();
       }
 
       cluster.stop(SURVIVOR);
@@ -89,12 +89,12 @@ class Invariant12LostDisksIT {
       FileTrees.delete(directory.resolve("nexus-3/store"));
       FileTrees.delete(directory.resolve("nexus-3/raft/" + cluster.config(SURVIVOR).cluster() + "/sm"));
 
-      cluster.startAgain(SURVIVOR);
+      cluster.restart(SURVIVOR);
 
       assertThat(cluster.node(SURVIVOR).store().state().cluster()).isNull();
       assertThat(status(cluster, SURVIVOR)).contains("\"initialized\":true").doesNotContain(ADVICE);
-      assertThat(cluster.client(SURVIVOR, TestCluster.STRANGER).get("/health").status()).isEqualTo(503);
-      cluster.startAgain(0);
+      assertThat(cluster.client(SURVIVOR, TestCluster.OUTSIDER).get("/health").status()).isEqualTo(503);
+      cluster.restart(0);
       cluster.awaitServing();
     }
   }

@@ -17,7 +17,7 @@ import io.spike.api.Headers;
 import io.spike.api.Routes;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.api.wire.AuditQueryCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.entry.EntryKind;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -55,12 +55,12 @@ class IssuerLoginIT {
     return cluster.tokenClient(cluster.follower(), token);
   }
 
-  private static Answer expect(int status, Answer response) {
+  private static Response expect(int status, Response response) {
     assertThat(response.status()).as("%s %s", response.header(Headers.MESSAGE), response.body()).isEqualTo(status);
     return response;
   }
 
-  private static String message(int status, Answer response) {
+  private static String message(int status, Response response) {
     return expect(status, response).header(Headers.MESSAGE);
   }
 
@@ -99,12 +99,12 @@ class IssuerLoginIT {
     String definition = issuer.definition("", "k8s/prod", workloads("login-both"));
     expect(200, pilot.post(Routes.ISSUERS, definition));
 
-    Answer auth = call(anonymous, 200, "POST", "login-both/auth/k8s/prod/login",
+    Response auth = call(anonymous, 200, "POST", "login-both/auth/k8s/prod/login",
         "{\"role\":\"default\",\"jwt\":\"" + issuer.jwt("shop") + "\"}");
     RawHttps shop = with(text(auth, "auth", "client_token"));
     assertThat(text(auth, "auth", "token_type")).isEqualTo("batch");
     assertThat(call(shop, 200, "GET", "secret/data/db", "").body()).contains("\"a\":\"1\"");
-    Answer read = expect(200, shop.post(GET, path("tenants/login-both/db")));
+    Response read = expect(200, shop.post(GET, path("tenants/login-both/db")));
     assertThat(read.headers()).doesNotContainKeys("x-spike-leader", "x-spike-members");
     assertThat(expect(200, shop.get(Routes.WHOAMI)).body()).contains("/tenant/login-both/workload/shop",
         "\"login\":\"tenants/login-both/k8s/prod:shop\"", "\"tenant\":\"login-both\"");
@@ -122,7 +122,7 @@ class IssuerLoginIT {
       }
     }
     expect(200, pilot.post(Routes.ISSUERS, definition));
-    Answer denied = shop.post(GET, path("tenants/login-both/db"));
+    Response denied = shop.post(GET, path("tenants/login-both/db"));
     assertThat(message(401, denied)).isEqualTo("invalid token");
     assertThat(expect(200, admin.post("/v1/audit/why", "{\"reference\":\"" + denied.header(Headers.REQUEST_ID) + "\"}"))
         .body()).contains("issuer or role was removed").doesNotContain("\"allowedNow\":true");
@@ -136,7 +136,7 @@ class IssuerLoginIT {
     String token = text(call(admin, 200, "POST", "auth/cert/login", ""), "auth", "client_token");
 
     expect(200, with(token).get(Routes.CLUSTER));
-    assertThat(cluster.client(0, TestCluster.STRANGER).text("GET", Routes.CLUSTER, "", "Authorization: Bearer " + token)
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).text("GET", Routes.CLUSTER, "", "Authorization: Bearer " + token)
         .status()).isEqualTo(401);
     assertThat(message(401, anonymous.get(Routes.CLUSTER))).startsWith("invalid token");
     expect(200, with(token).post(Routes.LOGOUT, "{}"));
@@ -181,15 +181,15 @@ class IssuerLoginIT {
   void loginWritesOnlyAccessRecord() throws Exception {
     tenant("login-quiet");
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("login-quiet", "ci", workloads("login-quiet"))));
-    long before = cluster.shown().state().sequence();
+    long before = cluster.leaderStore().state().sequence();
 
     token(anonymous, "login-quiet", "ci", "", issuer.jwt("job"));
 
     assertThat(await().atMost(TestCluster.TIMEOUT)
         .until(() -> records("tenants/login-quiet/auth/ci/role/default"), found -> !found.isEmpty()))
         .extracting(AuditRecord::actor).containsExactly("spiffe://spike.ist/tenant/login-quiet/workload/job");
-    assertThat(LongStream.rangeClosed(before + 1, cluster.shown().state().sequence())
-        .mapToObj(sequence -> cluster.shown().log().requireEntry(sequence).header().kind()))
+    assertThat(LongStream.rangeClosed(before + 1, cluster.leaderStore().state().sequence())
+        .mapToObj(sequence -> cluster.leaderStore().log().requireEntry(sequence).header().kind()))
         .doesNotContain(EntryKind.NOTE_WRITTEN, EntryKind.ISSUER_WRITTEN).contains(EntryKind.ACCESS_RECORDED);
   }
 

@@ -13,7 +13,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import io.spike.api.Headers;
 import io.spike.api.Routes;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -63,12 +63,12 @@ class IssuerTrustIT {
     return "http://127.0.0.1:" + providers.getAddress().getPort() + "/" + provider;
   }
 
-  private static Answer expect(int status, Answer response) {
+  private static Response expect(int status, Response response) {
     assertThat(response.status()).as("%s %s", response.header(Headers.MESSAGE), response.body()).isEqualTo(status);
     return response;
   }
 
-  private static String message(int status, Answer response) {
+  private static String message(int status, Response response) {
     return expect(status, response).header(Headers.MESSAGE);
   }
 
@@ -94,7 +94,7 @@ class IssuerTrustIT {
         .replace(TestIssuer.ISSUER, url(provider));
   }
 
-  private Answer options(String tenant, String name, boolean mixUpDefense) throws Exception {
+  private Response options(String tenant, String name, boolean mixUpDefense) throws Exception {
     return anonymous.post(Routes.LOGIN_OPTIONS,
         named(tenant, name).replace("}", mixUpDefense ? ",\"mixUpDefense\":true}" : "}"));
   }
@@ -121,7 +121,7 @@ class IssuerTrustIT {
     RawHttps pilot = pilotOf("trust-stored");
     String definition = withStaticKeys("trust-stored", "sso", "own").replace("\"roles\":[",
         "\"roles\":[{\"name\":\"default\",\"spiffeId\":\"/tenant/trust-stored/{sub}\"}");
-    Answer created = expect(200, admin.post(Routes.ISSUERS, definition));
+    Response created = expect(200, admin.post(Routes.ISSUERS, definition));
 
     assertThat(message(400, options("trust-stored", "sso", true))).contains("--discovery-url");
     expect(400, options("trust-stored", "sso", false));

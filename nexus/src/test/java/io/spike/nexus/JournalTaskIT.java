@@ -71,7 +71,7 @@ class JournalTaskIT {
     InstantSource clock = () -> Instant.now().plus(ahead.get());
     AtomicBoolean refuseNext = new AtomicBoolean();
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
-      EventStore store = cluster.shown();
+      EventStore store = cluster.leaderStore();
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets",
           "{\"path\":\"tenants/acme/a\",\"values\":{}}").status()).isEqualTo(200);
       int acme = store.tenants().number("acme").orElseThrow();
@@ -114,7 +114,7 @@ class JournalTaskIT {
   @Test
   void tornTailIsLoggedWhileEarlierRecordIsPending() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
-      EventStore store = cluster.shown();
+      EventStore store = cluster.leaderStore();
       Path journalDirectory = data.resolve("journal");
       try (Journal journal = Journal.open(journalDirectory, Instant::now, _ -> 0)) {
         journal.append(KEYLESS_TENANT, new byte[]{1, 2, 3});
@@ -148,7 +148,7 @@ class JournalTaskIT {
       Files.move(journal, moved);
       Files.createFile(journal);
       List<String> served = new ArrayList<>();
-      RawHttps.Answer response = read(client, served);
+      RawHttps.Response response = read(client, served);
       // The open file accepts records a little longer.
       while (response.status() == 200) {
         response = read(client, served);
@@ -162,16 +162,16 @@ class JournalTaskIT {
       Files.delete(journal);
       Files.move(moved, journal);
       assertThat(read(client, served).status()).isEqualTo(200);
-      TestCluster.await("the backlog is empty", () -> cluster.node(0).unrecorded().equals(Journal.Backlog.NONE));
-      assertThat(recorded(cluster.shown())).filteredOn(record -> record.path().equals("tenants/full/a"))
+      TestCluster.await("the backlog is empty", () -> cluster.node(0).journalBacklog().equals(Journal.Backlog.NONE));
+      assertThat(recorded(cluster.leaderStore())).filteredOn(record -> record.path().equals("tenants/full/a"))
           .extracting(AccessRecord::request).containsExactlyElementsOf(served);
     }
   }
 
   /** Adds the request ID to the list if the read succeeds. */
-  private static RawHttps.Answer read(RawHttps client, List<String> served) throws IOException {
+  private static RawHttps.Response read(RawHttps client, List<String> served) throws IOException {
     String request = "read-" + served.size();
-    RawHttps.Answer response = client.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/full/a\"}",
+    RawHttps.Response response = client.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/full/a\"}",
         "X-Spike-Request-Id: " + request);
     if (response.status() == 200) {
       served.add(request);
@@ -188,12 +188,12 @@ class JournalTaskIT {
 
       cluster.stop(0);
       FileTrees.delete(journal);
-      cluster.startAgain(0);
+      cluster.restart(0);
       assertThat(gapsAfterRead(cluster)).singleElement().asString().contains("journal directory was deleted");
 
       cluster.stop(0);
       JournalMarkers.open(journal, "earlier-boot");
-      cluster.startAgain(0);
+      cluster.restart(0);
       assertThat(gapsAfterRead(cluster)).hasSize(2).last().asString().contains("without a clean shutdown");
       assertThat(new AuditCaller(cluster, TestCluster.SUPERUSER).uses("{'path':'tenants/acme/db'}").gaps())
           .extracting(AuditGap::reason, AuditGap::tenant).contains(tuple(AuditGap.RECORDS_MISSING, "acme"));
@@ -203,7 +203,7 @@ class JournalTaskIT {
   private static List<String> gapsAfterRead(TestCluster cluster) throws Exception {
     cluster.awaitServing();
     new AuditCaller(cluster, TestCluster.SUPERUSER).read("tenants/acme/db");
-    return recorded(cluster.shown()).stream().filter(record -> record.operation().equals("record answers"))
+    return recorded(cluster.leaderStore()).stream().filter(record -> record.operation().equals("record answers"))
         .map(AccessRecord::outcome).toList();
   }
 }

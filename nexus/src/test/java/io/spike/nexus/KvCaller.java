@@ -74,7 +74,7 @@ final class KvCaller {
         VersionChange.of(action, versions));
   }
 
-  static void isConflict(Throwable thrown) {
+  static void assertConflict(Throwable thrown) {
     assertThat(thrown).isInstanceOfSatisfying(Failure.class,
         failure -> assertThat(failure.currentVersion()).isPresent());
   }

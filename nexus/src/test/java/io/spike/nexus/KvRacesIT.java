@@ -51,7 +51,7 @@ class KvRacesIT {
   }
 
   private void change(String path, MetadataUpdate change) throws Exception {
-    other.secrets().updateMetadata(other.call(Operation.SECRET_TERMS, path), TenantPath.parse(path),
+    other.secrets().updateMetadata(other.call(Operation.SECRET_METADATA_UPDATE, path), TenantPath.parse(path),
         VersionSelection.NEWEST, change, new RequestDigest());
   }
 
@@ -130,7 +130,7 @@ class KvRacesIT {
   @Test
   void patchWithFutureCasConflicts() {
     assertThatThrownBy(() -> patchRacingWith("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
-        .satisfies(KvCaller::isConflict);
+        .satisfies(KvCaller::assertConflict);
   }
 
   @Test
@@ -166,7 +166,7 @@ class KvRacesIT {
       } else {
         afterLookup.set(() -> remove(path));
       }
-      assertThatThrownBy(() -> slow.write(path, "stale", OptionalLong.of(1))).satisfies(KvCaller::isConflict);
+      assertThatThrownBy(() -> slow.write(path, "stale", OptionalLong.of(1))).satisfies(KvCaller::assertConflict);
       assertThat(slow.write(path, "new", OptionalLong.of(0))).isEqualTo(2);
     }
   }
@@ -216,7 +216,7 @@ class KvRacesIT {
     for (String path : List.of("races/dropped/destroy", "races/dropped/remove")) {
       change(path, old -> old.withMaxVersions(1));
       other.write(path, "old", ANY);
-      String then = "X-Spike-As-Of: " + cluster.shown().state().position();
+      String then = "X-Spike-As-Of: " + cluster.leaderStore().state().position();
       String body = "{\"path\":\"" + path + "\"}";
       other.write(path, "new", ANY);
       assertThat(superuser.post("/v1/store/secrets?action=get", body, then).body()).contains("old");

@@ -3,7 +3,7 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,11 +57,11 @@ class LargeBlobsIT {
   void blobUpToLimitRoundTripsWithoutLeavingFiles() throws Exception {
     for (int length : new int[]{65_536, 65_565, 65_566, 1_000_000, LIMIT}) {
       byte[] plain = bytes(length);
-      Answer blob = pilot.octets(ENCRYPT, plain);
+      Response blob = pilot.octets(ENCRYPT, plain);
       assertThat(blob.status()).as("%d bytes: %s", length, blob.header("X-Spike-Message")).isEqualTo(200);
       assertThat(blob.header("Content-Type")).isEqualTo("application/octet-stream");
       assertThat(blob.bytes()).hasSize(length + 29).startsWith(1);
-      Answer decrypted = pilot.octets(DECRYPT, blob.bytes());
+      Response decrypted = pilot.octets(DECRYPT, blob.bytes());
       assertThat(decrypted.status()).isEqualTo(200);
       assertThat(Arrays.equals(decrypted.bytes(), plain)).as("%d bytes", length).isTrue();
     }
@@ -75,7 +75,7 @@ class LargeBlobsIT {
     for (int at : new int[]{1, 12, 13, 150_000, 300_012, 300_013, blob.length - 1}) {
       byte[] changed = blob.clone();
       changed[at] ^= 1;
-      Answer response = pilot.octets(DECRYPT, changed);
+      Response response = pilot.octets(DECRYPT, changed);
       assertThat(response.status()).as("byte %d", at).isEqualTo(400);
       assertThat(response.body()).isEqualTo("decryption failed\n");
     }
@@ -86,13 +86,13 @@ class LargeBlobsIT {
   @Test
   void oversizedBlobIsRejected() throws Exception {
     for (int i = 0; i < 5; i++) {
-      Answer response = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
+      Response response = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
       assertThat(response.status()).isEqualTo(400);
       assertThat(response.header("X-Spike-Message")).isEqualTo("plaintext must be at most 3000000 bytes");
     }
     byte[] blob = new byte[13 + LIMIT + 17];
     blob[0] = 1;
-    Answer response = pilot.octets(DECRYPT, blob);
+    Response response = pilot.octets(DECRYPT, blob);
     assertThat(response.status()).isEqualTo(400);
     assertThat(response.header("X-Spike-Message"))
         .isEqualTo("ciphertext must be at most 3000016 bytes, including its tag");
@@ -117,7 +117,7 @@ class LargeBlobsIT {
   @Test
   void jsonModeHasLowerLimit() throws Exception {
     String large = "A".repeat(1_400_000);
-    Answer response = pilot.post(ENCRYPT, "{\"plaintext\":\"" + large + "\"}");
+    Response response = pilot.post(ENCRYPT, "{\"plaintext\":\"" + large + "\"}");
     assertThat(response.status()).isEqualTo(400);
     assertThat(response.header("X-Spike-Message")).isEqualTo("plaintext must be at most 1048576 bytes, not 1050000");
   }
@@ -126,7 +126,7 @@ class LargeBlobsIT {
   void rejectionDoesNotWaitForBody() throws Exception {
     byte[] head = ("POST " + ENCRYPT + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/octet-stream\r\n"
         + "Connection: close\r\nExpect: 100-continue\r\nContent-Length: 10000000\r\n\r\n").getBytes(UTF_8);
-    String response = new String(cluster.client(0, TestCluster.STRANGER).raw(head), UTF_8);
+    String response = new String(cluster.client(0, TestCluster.OUTSIDER).raw(head), UTF_8);
     assertThat(response).startsWith("HTTP/1.1 401 ");
     String tooLong = new String(head, UTF_8).replace("10000000", "3000001");
     assertThat(new String(pilot.raw(tooLong.getBytes(UTF_8)), UTF_8)).startsWith("HTTP/1.1 400 ")
@@ -147,7 +147,7 @@ class LargeBlobsIT {
   void spoolFailureReturns503() throws Exception {
     Path spool = data.resolve("nexus-1").resolve("spool");
     Path aside = Files.move(spool, data.resolve("aside"));
-    Answer response = pilot.octets(ENCRYPT, bytes(100_000));
+    Response response = pilot.octets(ENCRYPT, bytes(100_000));
     Files.move(aside, spool);
     assertThat(response.status()).isEqualTo(503);
     assertThat(response.header("X-Spike-Message"))

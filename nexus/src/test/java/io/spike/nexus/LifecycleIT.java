@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.spike.identity.dev.HeldPorts;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,12 +36,12 @@ class LifecycleIT {
   Path data;
 
   private static void put(TestCluster cluster, int node, String path, String value) throws IOException {
-    Answer response = cluster.client(node, TestCluster.SUPERUSER).post(PUT,
+    Response response = cluster.client(node, TestCluster.SUPERUSER).post(PUT,
         "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
     assertThat(response.status()).as(response.toString()).isEqualTo(200);
   }
 
-  private static Answer get(TestCluster cluster, int node, String path) throws IOException {
+  private static Response get(TestCluster cluster, int node, String path) throws IOException {
     return cluster.client(node, TestCluster.SUPERUSER).post(GET, "{\"path\":\"" + path + "\"}");
   }
 
@@ -64,7 +64,7 @@ class LifecycleIT {
         assertThat(get(cluster, i, "tenants/canary-tenant/" + CANARY_PATH).status()).isEqualTo(200);
       }
       // The restarted Keeper gets its shard back, so the cluster tolerates another loss.
-      TestCluster.await("all Keepers hold their shard", () -> cluster.node(cluster.leader()).state().facts().keepers()
+      TestCluster.await("all Keepers hold their shard", () -> cluster.node(cluster.leader()).state().status().keepers()
           .stream().allMatch(state -> state == io.spike.api.KeeperState.HOLDS_SHARD));
     }
   }
@@ -96,12 +96,12 @@ class LifecycleIT {
       TestCluster.await("the node follows", () -> cluster.node(sealed).state().leaderName().isPresent());
 
       for (String path : List.of("there", "nowhere", "tenants/nobody/x")) {
-        Answer response = get(cluster, sealed, path);
+        Response response = get(cluster, sealed, path);
         assertThat(response.status()).isEqualTo(503);
         assertThat(response.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
         assertThat(response.header("X-Spike-Reason")).isEqualTo("sealed");
       }
-      assertThat(cluster.client(sealed, TestCluster.STRANGER).get("/health").status()).isEqualTo(503);
+      assertThat(cluster.client(sealed, TestCluster.OUTSIDER).get("/health").status()).isEqualTo(503);
       put(cluster, cluster.leader(), "there", "y");
 
       String name = "nexus-" + (sealed + 1);
@@ -125,8 +125,8 @@ class LifecycleIT {
           cluster.stop(i);
         }
       }
-      Answer read = get(cluster, survivor, "nowhere");
-      Answer write = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
+      Response read = get(cluster, survivor, "nowhere");
+      Response write = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
 
       assertThat(read.status()).isEqualTo(503);
       assertThat(read.body()).isEqualTo("{\"err\":\"state_not_ready\"}");
@@ -136,7 +136,7 @@ class LifecycleIT {
       Instant far = Instant.now().plusSeconds(600);
       TestCluster.await("requests stop waiting for an election",
           () -> cluster.node(survivor).raft().shortenWithoutQuorum(far).isBefore(far));
-      Answer refused = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
+      Response refused = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("no-leader");
       assertThat(refused.header("X-Spike-Message")).contains("lost quorum", "spike status");
     }
@@ -166,7 +166,7 @@ class LifecycleIT {
         cluster.stop(0);
         Files.writeString(data.resolve("nexus-1/raft/fence"), "its state differs");
         FutureTask<Void> start = new FutureTask<>(() -> {
-          cluster.startAgain(0);
+          cluster.restart(0);
           return null;
         });
         Thread starting = Thread.ofPlatform().start(start);

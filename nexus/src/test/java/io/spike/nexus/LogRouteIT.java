@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.LogAnswer;
 import io.spike.api.LogEntry;
 import io.spike.api.wire.LogCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.merkle.TreeHash;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -33,13 +33,13 @@ class LogRouteIT {
   }
 
   private long write(String target, String body) throws Exception {
-    Answer response = node.post(target, body);
+    Response response = node.post(target, body);
     assertThat(response.status()).isEqualTo(200);
     return Long.parseLong(response.header("X-Spike-Position").substring(2));
   }
 
   private LogAnswer log(String body) throws Exception {
-    Answer response = node.post(LOG, body);
+    Response response = node.post(LOG, body);
     assertThat(response.status()).isEqualTo(200);
     return LogCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
   }
@@ -47,7 +47,7 @@ class LogRouteIT {
   private static void awaitRecorded(TestCluster cluster) {
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all access records are in the log", () -> cluster.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> cluster.node(each).journalBacklog().bytes() == 0);
     }
   }
 
@@ -182,8 +182,8 @@ class LogRouteIT {
 
   @Test
   void logRejectsOutsidersAndBadFilters(TestCluster cluster) throws Exception {
-    assertThat(cluster.client(cluster.follower(), TestCluster.STRANGER).post(LOG, "{}").status()).isEqualTo(401);
-    Answer unknown = node.post(LOG, "{\"kind\":\"SecretRead\"}");
+    assertThat(cluster.client(cluster.follower(), TestCluster.OUTSIDER).post(LOG, "{}").status()).isEqualTo(401);
+    Response unknown = node.post(LOG, "{\"kind\":\"SecretRead\"}");
     assertThat(unknown.status()).isEqualTo(400);
     assertThat(unknown.header("X-Spike-Message")).startsWith("kind must be one of Initialized, ShardsDistributed, ");
     assertThat(node.post(LOG, "{\"from\":-1}").header("X-Spike-Message")).isEqualTo("from must not be negative");

@@ -10,7 +10,7 @@ import io.spike.api.AuditRecord;
 import io.spike.api.AuditSpan;
 import io.spike.api.Routes;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.testkit.Prerequisites;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ class LoginAuditIT {
     logIn(cluster, "bob@example.com").put(PATH, "{'a':'2'}");
     alice.put(PATH, "{'a':'3'}");
     alice.ok(Routes.SECRETS + "?action=get", "{'path':'" + PATH + "'}");
-    Answer denied = alice.post(Routes.SECRETS + "?action=get", "{'path':'" + PATH + "-other'}");
+    Response denied = alice.post(Routes.SECRETS + "?action=get", "{'path':'" + PATH + "-other'}");
 
     String query = "{'login':'*/idp:alice@*','operation':'secret','tenant':'" + TENANT + "'}";
     List<AuditRecord> records = await().atMost(TestCluster.TIMEOUT).until(() -> admin.query(query).records(),
@@ -74,7 +74,7 @@ class LoginAuditIT {
     for (AuditRecord record : records) {
       long entry = record.position().sequence();
       assertThat(admin.ok(Routes.AUDIT_LOG, "{'from':" + entry + ",'to':" + entry + "}").body()).contains(field);
-      TestCluster.await("it is in the audit stream", () -> cluster.told.stream().anyMatch(
+      TestCluster.await("it is in the audit stream", () -> cluster.auditLines.stream().anyMatch(
           line -> line.contains(record.path() + "\"") && line.contains("\"Action\":\"" + record.operation() + "\"")
               && line.contains("\"Login\":\"" + ALICE + "\"")));
     }

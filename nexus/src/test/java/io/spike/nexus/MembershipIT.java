@@ -31,7 +31,7 @@ class MembershipIT {
 
   private static List<MemberDetails> members(TestCluster cluster, int node) {
     try {
-      RawHttps.Answer response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster/members");
+      RawHttps.Response response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster/members");
       MembersAnswer members = MemberCodecs.ANSWER.decode(response.body().getBytes(StandardCharsets.UTF_8));
       return members.members();
     } catch (IOException e) {
@@ -54,7 +54,7 @@ class MembershipIT {
     }
   }
 
-  private static RawHttps.Answer change(TestCluster cluster, int node, String action, String name) throws IOException {
+  private static RawHttps.Response change(TestCluster cluster, int node, String action, String name) throws IOException {
     return cluster.client(node, TestCluster.SUPERUSER).post("/v1/cluster/members?action=" + action,
         "{\"node\":\"" + name + "\"}");
   }
@@ -66,7 +66,7 @@ class MembershipIT {
 
   @Test
   void nodesJoinAndLeaveWithAuditTrail(@TempDir Path data) throws Exception {
-    try (TestCluster cluster = TestCluster.founded(data, 3)) {
+    try (TestCluster cluster = TestCluster.withOneFounder(data, 3)) {
       put(cluster, 0, "before");
       assertThat(change(cluster, 0, "add", "nexus-2").status()).isEqualTo(409);
       await("a metric reports that the Keepers share a zone",
@@ -85,7 +85,7 @@ class MembershipIT {
 
       await("the preferred zone leads", () -> cluster.leader() == 2);
       // Remove the first node, although it is the seed in the configuration of the others.
-      RawHttps.Answer removed = change(cluster, 1, "remove", "nexus-1");
+      RawHttps.Response removed = change(cluster, 1, "remove", "nexus-1");
       assertThat(removed.status()).isEqualTo(200);
       assertThat(removed.body()).doesNotContain("warning");
       await("nexus-1 has exited", () -> cluster.halts().containsKey(0));
@@ -120,7 +120,7 @@ class MembershipIT {
       reads.join();
 
       put(cluster, other, "after");
-      EventStore store = cluster.shown();
+      EventStore store = cluster.leaderStore();
       assertThat(LongStream.rangeClosed(1, store.state().sequence()).mapToObj(store.log()::requireEntry)
           .flatMap(entry -> store.accesses().recordsIn(entry).stream()).filter(record -> record.path().equals("read"))
           .mapToLong(AccessRecord::count).sum()).isGreaterThanOrEqualTo(served.get());
@@ -133,7 +133,7 @@ class MembershipIT {
       int leader = cluster.leader();
       int stopped = cluster.follower();
       await("the newest feature level",
-          () -> cluster.shown().state().initialized().featureLevel() == FeatureLevel.NEWEST);
+          () -> cluster.leaderStore().state().initialized().featureLevel() == FeatureLevel.NEWEST);
       put(cluster, leader, "tenants/acme/db");
       cluster.stop(stopped);
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Routes;
 import io.spike.api.wire.TenantCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -35,7 +35,7 @@ class MetadataQuotaIT {
   }
 
   private Map<String, Long> tenant(String action, String name, String limits) throws Exception {
-    Answer response = leader.post(Routes.TENANTS + action, "{\"name\":\"" + name + "\",\"limits\":{" + limits + "}}");
+    Response response = leader.post(Routes.TENANTS + action, "{\"name\":\"" + name + "\",\"limits\":{" + limits + "}}");
     assertThat(response.status()).as(response.toString()).isEqualTo(200);
     return TenantCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).tenants().getFirst().use();
   }
@@ -82,7 +82,7 @@ class MetadataQuotaIT {
   void scopeLimitsApplyToMetadata() throws Exception {
     tenant("", "meta-part", "");
     call(leader, 204, "POST", "meta-part/secret/metadata/team/a", SMALL);
-    Answer limited = leader.post(Routes.TENANT_PARTS + "?action=update",
+    Response limited = leader.post(Routes.TENANT_PARTS + "?action=update",
         "{\"name\":\"meta-part\",\"part\":\"team\",\"limits\":{\"secrets\":1}}");
     assertThat(limited.status()).as(limited.toString()).isEqualTo(200);
 

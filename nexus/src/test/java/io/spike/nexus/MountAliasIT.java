@@ -10,7 +10,7 @@ import io.spike.api.Mount;
 import io.spike.api.MountsAnswer;
 import io.spike.api.wire.Codecs;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -54,7 +54,7 @@ class MountAliasIT {
   }
 
   private void assertRejected(String request, String message) throws Exception {
-    Answer response = admin.post(MOUNTS, request);
+    Response response = admin.post(MOUNTS, request);
     assertThat(response.status()).as(request).isEqualTo(400);
     assertThat(response.header("X-Spike-Message")).as(request).contains(message);
   }
@@ -126,7 +126,7 @@ class MountAliasIT {
 
   @Test
   void policiesAndAuditRecordsUseRealPath() throws Exception {
-    String id = TestCluster.STRANGER + "/alias";
+    String id = TestCluster.OUTSIDER + "/alias";
     String header = NAMESPACE + "alias-real";
     admin.put("tenants/alias-real/apps/db", "{}");
     admin.ok(MOUNTS, alias("alias-real", "kv", "apps"));
@@ -138,7 +138,7 @@ class MountAliasIT {
     call(workload, 200, "GET", "kv/data/db", "", header);
     call(workload, 403, "POST", "kv/data/db", DATA, header);
     call(workload, 403, "GET", "hidden/data/db", "", header);
-    Answer capabilities = call(workload, 200, "POST", "sys/capabilities-self",
+    Response capabilities = call(workload, 200, "POST", "sys/capabilities-self",
         "{\"paths\":[\"kv/data/db\",\"hidden/data/db\",\"secret/data/apps/db\",\"none/data/db\"]}", header);
     assertThat(text(capabilities, "data")).isEqualTo("{\"kv/data/db\":[\"read\"],\"hidden/data/db\":[\"deny\"],"
         + "\"secret/data/apps/db\":[\"read\"],\"none/data/db\":[\"deny\"]}");
@@ -147,7 +147,7 @@ class MountAliasIT {
     assertThat(text(call(workload, 200, "GET", "sys/internal/ui/mounts/kv/db", "", header), "data", "path"))
         .isEqualTo("kv/");
 
-    TestCluster.await("the read is in the log", () -> cluster.node(node).unrecorded().bytes() == 0);
+    TestCluster.await("the read is in the log", () -> cluster.node(node).journalBacklog().bytes() == 0);
     assertThat(admin.query("{'actor':'" + id + "'}").records()).extracting(each -> each.operation() + " " + each.path())
         .containsExactlyInAnyOrder("secret get tenants/alias-real/apps/db", "secret put tenants/alias-real/apps/db",
             "secret get tenants/alias-real/other/db");
@@ -227,7 +227,7 @@ class MountAliasIT {
     assertThat(list(new AuditCaller(cluster, AuditCaller.SCOPED + "alias-own/role/auditor"), ""))
         .isEqualTo(list(admin, "alias-own")).containsExactly(new Mount("kv/", "kv/"));
     for (String other : List.of(AuditCaller.SCOPED + "alias-other", AuditCaller.SCOPED + "alias-own/part",
-        TestCluster.STRANGER + "/mounts")) {
+        TestCluster.OUTSIDER + "/mounts")) {
       for (String route : List.of(MOUNTS, DELETE, LIST)) {
         assertThat(new AuditCaller(cluster, other).post(route, alias("alias-own", "kv", "x")).status()).isEqualTo(401);
       }
@@ -272,8 +272,8 @@ class MountAliasIT {
   @Test
   void concurrentChangesAreKeptAndRetriedDeleteSucceeds() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Answer> put : threads.invokeAll(IntStream.range(0, 6)
-          .<Callable<Answer>>mapToObj(i -> () -> new AuditCaller(cluster, cluster.client(i % 3, TestCluster.SUPERUSER))
+      for (Future<Response> put : threads.invokeAll(IntStream.range(0, 6)
+          .<Callable<Response>>mapToObj(i -> () -> new AuditCaller(cluster, cluster.client(i % 3, TestCluster.SUPERUSER))
               .ok(MOUNTS, alias("alias-race", "kv" + i, "kv")))
           .toList())) {
         put.get();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.LogEntry;
 import io.spike.api.wire.LogCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,12 +35,12 @@ class NestedScopeIT {
     allowed(team.post(SECRETS, "{\"path\":\"tenants/nested/team-a/db\"" + VALUES));
   }
 
-  private static Answer allowed(Answer response) {
+  private static Response allowed(Response response) {
     assertThat(response.status()).as("%s %s", response.header("X-Spike-Message"), response.body()).isEqualTo(200);
     return response;
   }
 
-  private static void denied(Answer response) {
+  private static void denied(Response response) {
     assertThat(response.status()).isEqualTo(401);
   }
 
@@ -53,7 +53,7 @@ class NestedScopeIT {
     return "{\"id\":\"" + name + "\"}";
   }
 
-  private static long sequence(Answer response) {
+  private static long sequence(Response response) {
     return Long.parseLong(response.header("X-Spike-Position").substring(2));
   }
 
@@ -80,7 +80,7 @@ class NestedScopeIT {
       "^team-a/\\\\.\\\\./b|^b$, tenants/nested/b", "team-a/db, tenants/nested/xteam-a/db",
       "(?i)^team-a/.*$, tenants/nested/team-A/"})
   void patternOutsideScopeIsRejectedWithExample(String pattern, String example) throws Exception {
-    Answer refused = team.post(POLICIES, policy("leaving", pattern));
+    Response refused = team.post(POLICIES, policy("leaving", pattern));
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.header("X-Spike-Message"))
         .isEqualTo("pathPattern can match " + example + ", which is outside tenants/nested/team-a");
@@ -88,7 +88,7 @@ class NestedScopeIT {
 
   @Test
   void tenantPilotPatternCannotMatchOtherTenant() throws Exception {
-    Answer refused = tenant.post(POLICIES, policy("leaving", "^tenants/(nested|coca)/.*$"));
+    Response refused = tenant.post(POLICIES, policy("leaving", "^tenants/(nested|coca)/.*$"));
     assertThat(refused.header("X-Spike-Message"))
         .isEqualTo("pathPattern can match tenants/coca/x, which is outside tenants/nested");
     assertThat(tenant.post(POLICIES, policy("leaving", "^tenants/nested.*$")).header("X-Spike-Message"))
@@ -131,7 +131,7 @@ class NestedScopeIT {
     long own = sequence(allowed(team.post(SECRETS, "{\"path\":\"tenants/nested/team-a/audited\"" + VALUES)));
     long other = sequence(allowed(tenant.post(SECRETS, "{\"path\":\"tenants/nested/team-b/audited\"" + VALUES)));
     for (RawHttps client : new RawHttps[]{team, auditor}) {
-      Answer log = allowed(client.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}"));
+      Response log = allowed(client.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}"));
       assertThat(LogCodecs.ANSWER.decode(log.body().getBytes(UTF_8)).entries()).extracting(LogEntry::descriptor)
           .isNotEmpty()
           .allMatch(opened -> opened != null && opened.path().startsWith("team-a/"));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.Headers;
 import io.spike.api.Position;
 import io.spike.api.wire.TenantRestoreCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,11 +29,11 @@ class NewSecretPathsIT {
     admin = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private Answer post(String target, String path, String fields) throws Exception {
+  private Response post(String target, String path, String fields) throws Exception {
     return admin.post(target, ("{'path':'" + path + "'" + fields + "}").replace('\'', '"'));
   }
 
-  private List<Answer> nativeWrites(String path) throws Exception {
+  private List<Response> nativeWrites(String path) throws Exception {
     return List.of(post(PUT, path, ",'values':{'k':'1'}"), post(WRITE, path, ",'values':{'k':'2'}"),
         post("/v1/secrets/json/write", path, ",'data':{'k':3}"),
         post("/v1/secrets/metadata/write", path, ",'maxVersions':8"),
@@ -58,7 +58,7 @@ class NewSecretPathsIT {
   @ValueSource(strings = {"padded//y", "/padded", "%20padded/y", "padded/y%20"})
   void newSecretIsRejectedOnVaultApi(String path) throws Exception {
     for (String route : List.of("data", "metadata")) {
-      Answer response = admin.post("/v1/secret/" + route + "/" + path, "{\"data\":{\"k\":\"1\"},\"max_versions\":3}");
+      Response response = admin.post("/v1/secret/" + route + "/" + path, "{\"data\":{\"k\":\"1\"},\"max_versions\":3}");
       assertThat(response.status()).isEqualTo(400);
       assertThat(response.body()).contains("new secret");
     }
@@ -70,10 +70,10 @@ class NewSecretPathsIT {
     assertThat(post("/v1/operator/import", path, ",'version':1,'createdTime':'2026-01-01T00:00:00Z',"
         + "'secretCreatedTime':'2026-01-01T00:00:00Z','values':{'k':'0'}").status()).isEqualTo(200);
 
-    assertThat(nativeWrites(path)).extracting(Answer::status).containsOnly(200);
+    assertThat(nativeWrites(path)).extracting(Response::status).containsOnly(200);
     assertThat(post(WRITE, path, ",'patch':true,'values':{'j':'5'}").status()).isEqualTo(200);
     assertThat(post(PUT + "?action=get", path, "").body()).contains("\"k\":\"4\"", "\"j\":\"5\"");
-    Answer vault = admin.post("/v1/secret/data/" + path.replace(" ", "%20"), "{\"data\":{\"k\":\"6\"}}");
+    Response vault = admin.post("/v1/secret/data/" + path.replace(" ", "%20"), "{\"data\":{\"k\":\"6\"}}");
     assertThat(vault.status()).isEqualTo(200);
     String to = ",'to':'" + post(PUT + "?action=get", path, "").header(Headers.POSITION) + "'";
     assertThat(post("/v1/secrets/delete", path, ",'all':true").status()).isEqualTo(200);

@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,7 +30,7 @@ class PolicyCheckRoutesIT {
   }
 
   private String put(String name, String id, String path, String permissions) throws Exception {
-    Answer response = pilot.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"" + id
+    Response response = pilot.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"" + id
         + "\",\"pathPattern\":\"" + path + "\",\"permissions\":[\"" + permissions + "\"]}");
     assertThat(response.status()).isEqualTo(200);
     return response.header("X-Spike-Position");
@@ -40,7 +40,7 @@ class PolicyCheckRoutesIT {
   void explainNamesDecidingPolicyAndNearMisses() throws Exception {
     put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "list");
     String position = put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "read");
-    Answer allowed = pilot.post(EXPLAIN, explainRequest(APP, "explained/db", "read"));
+    Response allowed = pilot.post(EXPLAIN, explainRequest(APP, "explained/db", "read"));
     assertThat(allowed.body()).isEqualTo("{\"allowed\":true,\"reason\":\"policy explained version 2\",\"policy\":"
         + "{\"name\":\"explained\",\"version\":2,\"position\":\"" + position + "\"},\"near\":[]}");
     assertThat(allowed.status()).isEqualTo(200);
@@ -70,7 +70,7 @@ class PolicyCheckRoutesIT {
       "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super, put",
       "alice;db;read;spiffeid is not a SPIFFE ID"})
   void invalidExplainRequestNamesField(String id, String path, String action, String message) throws Exception {
-    Answer response = pilot.post(EXPLAIN, explainRequest(id, path, action));
+    Response response = pilot.post(EXPLAIN, explainRequest(id, path, action));
     assertThat(response.status()).isEqualTo(400);
     assertThat(response.header("X-Spike-Message")).startsWith(message);
   }
@@ -90,7 +90,7 @@ class PolicyCheckRoutesIT {
     put("linted d", "spiffe://spike\\\\.ist/linted/x$", "^linted/nothing$", "read");
     assertThat(pilot.post(LINT, "{}").body()).contains(
         "{\"policy\":\"linted d\",\"rule\":\"unused\",\"text\":\"pathPattern does not match any existing secret\"}");
-    Answer refused = pilot.post(LINT, lint("linted e", "^spiffe://a/b$", "("));
+    Response refused = pilot.post(LINT, lint("linted e", "^spiffe://a/b$", "("));
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.header("X-Spike-Message"))
         .startsWith("policy 'linted e': pathPattern is not a valid RE2 pattern");

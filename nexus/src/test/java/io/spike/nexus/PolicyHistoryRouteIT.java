@@ -7,7 +7,7 @@ import io.spike.api.Limits;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryAnswer.Change;
 import io.spike.api.wire.PolicyHistoryCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +32,7 @@ class PolicyHistoryRouteIT {
   }
 
   /** Asserts success and returns the response's position. */
-  private static String positionOf(Answer response) {
+  private static String positionOf(Response response) {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return response.header("X-Spike-Position");
   }
@@ -43,7 +43,7 @@ class PolicyHistoryRouteIT {
   }
 
   private static PolicyHistoryAnswer history(RawHttps client, String name, long from) throws Exception {
-    Answer response = client.post(HISTORY, "{\"name\":\"" + name + "\",\"from\":" + from + "}");
+    Response response = client.post(HISTORY, "{\"name\":\"" + name + "\",\"from\":" + from + "}");
     positionOf(response);
     return PolicyHistoryCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
   }
@@ -71,7 +71,7 @@ class PolicyHistoryRouteIT {
     assertThat(pilot.post(GET, "{\"id\":\"history\",\"version\":3}").status()).isEqualTo(404);
     assertThat(pilot.post(GET, "{\"id\":\"history\",\"version\":2}", "X-Spike-As-Of: " + first).status())
         .isEqualTo(404);
-    Answer one = pilot.post(GET, "{\"id\":\"history\",\"version\":1}");
+    Response one = pilot.post(GET, "{\"id\":\"history\",\"version\":1}");
     assertThat(one.body()).contains("\"pathPattern\":\"^a9$\"", "\"version\":1");
     assertThat(one.body()).isEqualTo(pilot.post(GET, "{\"id\":\"history\"}", "X-Spike-As-Of: " + first).body());
 

@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +30,7 @@ class PolicyRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private static void assertResponse(Answer response, int status, String body) {
+  private static void assertResponse(Response response, int status, String body) {
     assertThat(response.body()).isEqualTo(body);
     assertThat(response.status()).isEqualTo(status);
   }
@@ -47,7 +47,7 @@ class PolicyRoutesIT {
   @Test
   void putGetReplaceAndDeletePolicy() throws Exception {
     put("p 1", "^spiffe://spike\\\\.ist/workload/app$", "^db/.*$", "\"read\",\"list\"");
-    Answer read = pilot.post(GET, "{\"id\":\"p 1\"}");
+    Response read = pilot.post(GET, "{\"id\":\"p 1\"}");
     assertThat(read.body()).matches("\\{\"id\":\"p 1\",\"name\":\"p 1\","
         + "\"spiffiedPattern\":\"\\^spiffe://spike\\\\\\\\\\.ist/workload/app\\$\",\"pathPattern\":\"\\^db/\\.\\*\\$\","
         + "\"permissions\":\\[\"read\",\"list\"\\],\"createdAt\":" + TIME + ",\"updatedAt\":" + TIME
@@ -107,7 +107,7 @@ class PolicyRoutesIT {
       "p;spiffe://a;^spike/system/.*$;\"read\";spiffeidPattern must start with ^ and end with $ when pathPattern matches the reserved path"})
   void invalidPolicyErrorNamesFieldAndLimit(String name, String id, String path, String permissions,
       String message) throws Exception {
-    Answer response = pilot.post(PUT, policy(name, id.replace("\\", "\\\\"), path, permissions));
+    Response response = pilot.post(PUT, policy(name, id.replace("\\", "\\\\"), path, permissions));
     assertResponse(response, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(response.header("X-Spike-Message")).startsWith(message);
   }
@@ -145,7 +145,7 @@ class PolicyRoutesIT {
       assertThat(app.post(PUT, policy("mine", "^spiffe://a$", "^x9$", "\"super\"")).status()).isEqualTo(401);
       assertThat(app.post(GET, "{\"id\":\"app\"}").status()).isEqualTo(401);
       assertThat(
-          cluster.client(i, TestCluster.STRANGER).post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}").status())
+          cluster.client(i, TestCluster.OUTSIDER).post(SECRETS + "?action=get", "{\"path\":\"shop/db\"}").status())
           .isEqualTo(401);
     }
     assertResponse(pilot.post(DELETE, "{\"id\":\"app\"}"), 200, "{}");
@@ -172,7 +172,7 @@ class PolicyRoutesIT {
   void asOfReadOfDeletedVersionRequiresSuper(TestCluster cluster) throws Exception {
     put("past", "^spiffe://spike\\\\.ist/workload/app$", "^past/.*$", "\"read\"");
     assertThat(pilot.post(SECRETS, "{\"path\":\"past/db\",\"values\":{\"v\":\"old\"}}").status()).isEqualTo(200);
-    Answer written = pilot.post(SECRETS, "{\"path\":\"past/db\",\"values\":{\"v\":\"new\"}}");
+    Response written = pilot.post(SECRETS, "{\"path\":\"past/db\",\"values\":{\"v\":\"new\"}}");
     String then = written.header("X-Spike-Position");
     RawHttps app = cluster.client(cluster.follower(), APP);
     String asOf = "X-Spike-As-Of: " + then;

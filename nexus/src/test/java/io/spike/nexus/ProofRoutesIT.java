@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.AuditBundle;
 import io.spike.api.ConsistencyProof;
 import io.spike.api.wire.AuditCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
 import io.spike.store.checkpoint.Checkpoint;
 import io.spike.store.checkpoint.LogEvent;
@@ -32,7 +32,7 @@ class ProofRoutesIT {
   private static final String TENANT_AUDITOR = "spiffe://spike.ist/spike/pilot/scope/tenants/proof/role/auditor";
 
   private static long put(TestCluster cluster, String path) throws Exception {
-    Answer response = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post("/v1/store/secrets",
+    Response response = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post("/v1/store/secrets",
         "{\"path\":\"" + path + "\",\"values\":{\"user\":\"canary-value\"}}");
     assertThat(response.status()).isEqualTo(200);
     return Long.parseLong(response.header("X-Spike-Position").substring(2));
@@ -48,7 +48,7 @@ class ProofRoutesIT {
     for (int node : new int[]{cluster.leader(), cluster.follower()}) {
       EventStore store = cluster.node(node).store();
       TestCluster.await("the checkpoint arrives", () -> store.log().head().size() >= sequence);
-      Answer response = cluster.client(node, TestCluster.STRANGER).get(CHECKPOINT);
+      Response response = cluster.client(node, TestCluster.OUTSIDER).get(CHECKPOINT);
 
       assertThat(response.status()).isEqualTo(200);
       assertThat(response.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
@@ -56,7 +56,7 @@ class ProofRoutesIT {
       assertThat(signed.checkpoint().size()).isGreaterThanOrEqualTo(sequence);
       assertThat(signed.isSignedBy(cluster(store).logPublicKey())).isTrue();
       assertThat(signed.checkpoint().root()).isEqualTo(store.log().tree().root(signed.checkpoint().size()));
-      assertThat(cluster.client(node, TestCluster.STRANGER).get(KEY).body())
+      assertThat(cluster.client(node, TestCluster.OUTSIDER).get(KEY).body())
           .matches(signed.checkpoint().origin() + "\\+[0-9a-f]{8}\\+[A-Za-z0-9+/]{44}\n");
     }
   }
@@ -84,7 +84,7 @@ class ProofRoutesIT {
   void proofIncludesNamesButNoValue(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "tenants/proof/db/creds");
     EventStore store = cluster.node(cluster.leader()).store();
-    Answer response = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post(PROVE,
+    Response response = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post(PROVE,
         "{\"sequence\":" + sequence + "}");
 
     assertThat(response.status()).isEqualTo(200);
@@ -127,12 +127,12 @@ class ProofRoutesIT {
     assertThat(superuser.post("/v1/tenants?action=seal", tenant).status()).isEqualTo(200);
 
     String span = "{\"first\":" + sequence + ",\"last\":" + sequence + "}";
-    Answer refused = superuser.post("/v1/audit/span", span);
+    Response refused = superuser.post("/v1/audit/span", span);
     assertThat(refused.status()).isEqualTo(423);
     assertThat(refused.body()).contains("tenant_sealed");
     assertThat(refused.header("X-Spike-Message")).isEqualTo("entry " + sequence
         + " belongs to tenant closedproof, which is sealed; unseal the tenant to create this proof");
-    Answer one = superuser.post(PROVE, "{\"sequence\":" + sequence + "}");
+    Response one = superuser.post(PROVE, "{\"sequence\":" + sequence + "}");
     assertThat(one.status()).isEqualTo(200);
     assertThat(AuditCodecs.BUNDLE.decode(one.body().getBytes(UTF_8)).parts()).isEmpty();
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/closedproof";
@@ -151,13 +151,13 @@ class ProofRoutesIT {
     EventStore store = cluster.node(cluster.follower()).store();
     long kept = put(cluster, "proof/kept");
     TestCluster.await("the log is signed", () -> store.log().head().size() >= kept);
-    Answer head = cluster.client(cluster.leader(), TestCluster.STRANGER).get(CHECKPOINT);
+    Response head = cluster.client(cluster.leader(), TestCluster.OUTSIDER).get(CHECKPOINT);
     Checkpoint older = SignedCheckpoint.parse(head.body()).orElseThrow().checkpoint();
     long later = put(cluster, "proof/later");
     TestCluster.await("the log is signed again", () -> store.log().head().size() >= later);
 
     for (String auditor : List.of(AUDITOR, TENANT_AUDITOR)) {
-      Answer response = cluster.client(cluster.follower(), auditor).post(CONSISTENCY, "{\"size\":" + older.size() + "}");
+      Response response = cluster.client(cluster.follower(), auditor).post(CONSISTENCY, "{\"size\":" + older.size() + "}");
       assertThat(response.status()).isEqualTo(200);
       ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(response.body().getBytes(UTF_8));
       SignedCheckpoint newest = SignedCheckpoint.parse(proof.checkpoint()).orElseThrow();
@@ -179,10 +179,10 @@ class ProofRoutesIT {
     assertThat(SignedCheckpoint.parse(proof.checkpoint()).orElseThrow().checkpoint().size()).isLessThan(123456789);
     assertThat(proof.consistency()).isEmpty();
 
-    Answer none = superuser.post(CONSISTENCY, "{}");
+    Response none = superuser.post(CONSISTENCY, "{}");
     assertThat(none.status()).isEqualTo(400);
     assertThat(none.header("X-Spike-Message")).isEqualTo("size must be 1 or greater");
-    assertThat(cluster.client(cluster.follower(), TestCluster.STRANGER).post(CONSISTENCY, "{\"size\":1}").status())
+    assertThat(cluster.client(cluster.follower(), TestCluster.OUTSIDER).post(CONSISTENCY, "{\"size\":1}").status())
         .isEqualTo(401);
   }
 
@@ -190,10 +190,10 @@ class ProofRoutesIT {
   void proveRejectsUnknownOrMissingSequence(TestCluster cluster) throws Exception {
     RawHttps superuser = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
 
-    Answer unknown = superuser.post(PROVE, "{\"sequence\":123456789}");
+    Response unknown = superuser.post(PROVE, "{\"sequence\":123456789}");
     assertThat(unknown.status()).isEqualTo(404);
     assertThat(unknown.body()).isEqualTo("{\"err\":\"api_not_found\"}");
-    Answer none = superuser.post(PROVE, "{}");
+    Response none = superuser.post(PROVE, "{}");
     assertThat(none.status()).isEqualTo(400);
     assertThat(none.header("X-Spike-Message")).isEqualTo("sequence must be 1 or greater");
   }

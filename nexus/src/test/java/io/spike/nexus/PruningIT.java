@@ -35,12 +35,12 @@ class PruningIT {
       assertThat(client.post("/v1/audit/retention", "{\"tenant\":\"acme\",\"answers\":30}").body())
           .isEqualTo("{\"tenant\":\"acme\",\"answers\":30,\"denials\":0}");
       long oldRecord = recordRead(cluster, client, 0);
-      cluster.passes(Duration.ofDays(29));
+      cluster.advanceClock(Duration.ofDays(29));
       long recentRecord = recordRead(cluster, client, oldRecord);
       long later = put(cluster, client, "tenants/acme/db");
       assertThat(client.post(SECRETS + "?action=delete", "{\"path\":\"tenants/acme/db\",\"versions\":[2]}").status())
           .isEqualTo(200);
-      cluster.passes(Duration.ofDays(2));
+      cluster.advanceClock(Duration.ofDays(2));
       put(cluster, client, "other");
       EventStore store = cluster.node(0).store();
       TestCluster.await("the old value is gone", () -> !store.log().hasPayload(old, PayloadType.VALUE));
@@ -71,7 +71,7 @@ class PruningIT {
   }
 
   private static long put(TestCluster cluster, RawHttps client, String path) throws Exception {
-    RawHttps.Answer response = client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}");
+    RawHttps.Response response = client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}");
     assertThat(response.status()).isEqualTo(200);
     String position = response.header("X-Spike-Position");
     long sequence = Long.parseLong(position.substring(position.indexOf('.') + 1));

@@ -8,7 +8,7 @@ import io.spike.api.WhoCanAnswer;
 import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.SimulateCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,7 +22,7 @@ class PutPermissionIT {
         + "','permissions':['" + permission + "']}";
   }
 
-  private static Answer vault(AuditCaller caller, String method, String path, String body) throws Exception {
+  private static Response vault(AuditCaller caller, String method, String path, String body) throws Exception {
     return caller.client().text(method, "/v1/put-only/" + path, body.replace('\'', '"'),
         "Content-Type: application/merge-patch+json");
   }

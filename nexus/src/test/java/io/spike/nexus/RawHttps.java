@@ -53,19 +53,19 @@ final class RawHttps {
 
   /** An HTTP response, with headers by lower-case name and the body both as text and as bytes. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Answer(int status, Map<String, String> headers, String body, byte[] bytes) {
+  record Response(int status, Map<String, String> headers, String body, byte[] bytes) {
 
     String header(String name) {
       return headers.getOrDefault(name.toLowerCase(java.util.Locale.ROOT), "");
     }
   }
 
-  Answer post(String target, String body, String... headers) throws IOException {
+  Response post(String target, String body, String... headers) throws IOException {
     return text("POST", target, body, headers);
   }
 
   /** Sends the body as JSON, unless a header gives another content type. */
-  Answer text(String method, String target, String body, String... headers) throws IOException {
+  Response text(String method, String target, String body, String... headers) throws IOException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     boolean typed = Arrays.stream(headers).anyMatch(header -> header.startsWith("Content-Type"));
     StringBuilder head = new StringBuilder(method).append(' ').append(target).append(" HTTP/1.1\r\nHost: localhost\r\n")
@@ -75,14 +75,14 @@ final class RawHttps {
   }
 
   /** Sends the body as {@code application/octet-stream}. */
-  Answer octets(String target, byte[] body, String... headers) throws IOException {
+  Response octets(String target, byte[] body, String... headers) throws IOException {
     StringBuilder head = new StringBuilder("POST ").append(target).append(" HTTP/1.1\r\nHost: localhost\r\n")
         .append("Content-Type: application/octet-stream\r\nContent-Length: ").append(body.length).append("\r\n");
     return exchange(head, body, headers);
   }
 
   /** Sends a chunked body whose last chunk is malformed, so that it cannot be read to its end. */
-  Answer broken(String target, String type, byte[] body) throws IOException {
+  Response broken(String target, String type, byte[] body) throws IOException {
     StringBuilder head = new StringBuilder("POST ").append(target).append(" HTTP/1.1\r\nHost: localhost\r\n")
         .append("Content-Type: ").append(type).append("\r\nTransfer-Encoding: chunked\r\n\r\n")
         .append(Integer.toHexString(body.length)).append("\r\n");
@@ -90,17 +90,17 @@ final class RawHttps {
         "\r\nnone\r\n".getBytes(StandardCharsets.ISO_8859_1)));
   }
 
-  Answer get(String target) throws IOException {
+  Response get(String target) throws IOException {
     return empty("GET", target);
   }
 
   /** Sends a request without a body. */
-  Answer empty(String method, String target) throws IOException {
+  Response empty(String method, String target) throws IOException {
     return exchange(new StringBuilder(method).append(' ').append(target).append(" HTTP/1.1\r\nHost: localhost\r\n"),
         new byte[0]);
   }
 
-  private Answer exchange(StringBuilder head, byte[] body, String... headers) throws IOException {
+  private Response exchange(StringBuilder head, byte[] body, String... headers) throws IOException {
     for (String header : headers) {
       head.append(header).append("\r\n");
     }
@@ -114,13 +114,13 @@ final class RawHttps {
     return pooled(pool, head.toString().getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  private Answer pooled(ConnectionPool pool, byte[] request) throws IOException {
+  private Response pooled(ConnectionPool pool, byte[] request) throws IOException {
     SSLSocket idle = pool.take();
     SSLSocket socket = idle == null ? sent() : idle;
     boolean reusable = false;
     try {
       socket.getOutputStream().write(request);
-      Answer response = read(socket.getInputStream());
+      Response response = read(socket.getInputStream());
       reusable = !response.header("Connection").equals("close");
       return response;
     } finally {
@@ -133,14 +133,14 @@ final class RawHttps {
   }
 
   /** Reads exactly one response. */
-  private static Answer read(InputStream in) throws IOException {
+  private static Response read(InputStream in) throws IOException {
     ByteArrayOutputStream response = new ByteArrayOutputStream();
     String line;
     do {
       line = line(in);
       response.writeBytes((line + "\r\n").getBytes(StandardCharsets.ISO_8859_1));
     } while (!line.isEmpty());
-    Answer head = parse(response.toByteArray());
+    Response head = parse(response.toByteArray());
     if (head.header("Transfer-Encoding").equals("chunked")) {
       int size;
       do {
@@ -187,12 +187,12 @@ final class RawHttps {
     }
   }
 
-  interface Doing {
+  interface Action {
     void run() throws Exception;
   }
 
   /** Like {@link #raw}, but runs {@code beforeLastPart} before it sends the last part. */
-  byte[] rawBetween(Doing beforeLastPart, byte[]... parts) throws Exception {
+  byte[] rawBetween(Action beforeLastPart, byte[]... parts) throws Exception {
     try (SSLSocket socket = sent(Arrays.copyOf(parts, parts.length - 1))) {
       beforeLastPart.run();
       socket.getOutputStream().write(parts[parts.length - 1]);
@@ -257,7 +257,7 @@ final class RawHttps {
     return new String(bytes, StandardCharsets.ISO_8859_1).indexOf("\r\n\r\n") + 4;
   }
 
-  private static Answer parse(byte[] bytes) throws IOException {
+  private static Response parse(byte[] bytes) throws IOException {
     String text = new String(bytes, StandardCharsets.UTF_8);
     int end = text.indexOf("\r\n\r\n");
     if (end < 0) {
@@ -270,7 +270,7 @@ final class RawHttps {
       headers.put(lines[i].substring(0, colon).toLowerCase(java.util.Locale.ROOT),
           lines[i].substring(colon + 1).strip());
     }
-    return new Answer(Integer.parseInt(lines[0].split(" ", 3)[1]), headers, text.substring(end + 4),
+    return new Response(Integer.parseInt(lines[0].split(" ", 3)[1]), headers, text.substring(end + 4),
         Arrays.copyOfRange(bytes, endOfHead(bytes), bytes.length));
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.identity.Roles;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
@@ -48,16 +48,16 @@ class ReadModesIT {
     return position(leader.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}"));
   }
 
-  private static String position(Answer response) {
+  private static String position(Response response) {
     assertThat(response.status()).isEqualTo(200);
     return response.header("X-Spike-Position");
   }
 
-  private Answer asOf(String moment, String route, String body) throws Exception {
+  private Response asOf(String moment, String route, String body) throws Exception {
     return follower.post(route, body, "X-Spike-As-Of: " + moment);
   }
 
-  private static void assertData(Answer response, String position, String value) {
+  private static void assertData(Response response, String position, String value) {
     assertThat(response.body()).isEqualTo("{\"data\":{\"v\":\"" + value + "\"}}");
     assertThat(position(response)).isEqualTo(position);
   }
@@ -117,7 +117,7 @@ class ReadModesIT {
 
     assertData(asOf(written.toString(), GET, path), one, "one");
     assertThat(asOf(written.minusNanos(1).toString(), GET, path).status()).isEqualTo(404);
-    Answer now = asOf(Instant.now().plusSeconds(1).toString(), GET, path);
+    Response now = asOf(Instant.now().plusSeconds(1).toString(), GET, path);
     assertThat(now.body()).isEqualTo("{\"data\":{\"v\":\"two\"}}");
     assertThat(two).isNotEqualTo(one);
   }
@@ -136,7 +136,7 @@ class ReadModesIT {
     String three = "{\"path\":\"erased\",\"version\":3}";
     String before = position(follower.post(GET, three));
     String destroyed = position(leader.post(SECRETS + "?action=destroy", "{\"path\":\"erased\",\"versions\":[3]}"));
-    Answer gone = asOf(before, GET, three);
+    Response gone = asOf(before, GET, three);
     assertThat(gone.status()).isEqualTo(410);
     assertThat(gone.body()).isEqualTo("{\"data\":null,\"err\":\"value_erased\"}");
     assertThat(gone.header("X-Spike-Message"))
@@ -153,7 +153,7 @@ class ReadModesIT {
   @Test
   void asOfOutsideLogOrEpochIsRejected() throws Exception {
     String newest = put("outside", "x");
-    Answer future = asOf("1.99999999", LIST, "{}");
+    Response future = asOf("1.99999999", LIST, "{}");
     assertThat(future.status()).isEqualTo(400);
     assertThat(future.header("X-Spike-Message")).startsWith("position 1.99999999 is after the latest position, 1.");
     assertThat(asOf("2200-01-01T00:00:00Z", LIST, "{}").header("X-Spike-Message"))
@@ -162,11 +162,11 @@ class ReadModesIT {
         .isEqualTo("time 1970-01-01T00:00:00Z is before the first entry");
     assertThat(asOf("1.0", LIST, "{}").header("X-Spike-Message")).isEqualTo("position 1.0 is before the first entry");
     for (String other : new String[]{"0.1", "2.1"}) {
-      Answer lost = asOf(other, LIST, "{}");
+      Response lost = asOf(other, LIST, "{}");
       assertThat(lost.status()).isEqualTo(410);
       assertThat(lost.body()).isEqualTo("{\"keys\":null,\"err\":\"position_lost\"}");
     }
-    Answer lagging = follower.post(LIST, "{}", "X-Spike-As-Of: 1.99999999", "X-Spike-Consistency: local");
+    Response lagging = follower.post(LIST, "{}", "X-Spike-As-Of: 1.99999999", "X-Spike-Consistency: local");
     assertThat(lagging.status()).isEqualTo(503);
     assertThat(lagging.header("X-Spike-Reason")).isEqualTo("lagging");
     assertThat(newest).startsWith("1.");
@@ -176,7 +176,7 @@ class ReadModesIT {
   void atLeastReadSeesWriteOnFollower() throws Exception {
     for (int i = 0; i < 15; i++) {
       String written = put("at/least", "v" + i);
-      Answer response = follower.post(GET, "{\"path\":\"at/least\"}", "X-Spike-Consistency: at-least=" + written);
+      Response response = follower.post(GET, "{\"path\":\"at/least\"}", "X-Spike-Consistency: at-least=" + written);
       assertThat(response.body()).isEqualTo("{\"data\":{\"v\":\"v" + i + "\"}}");
     }
     assertThat(follower.post(LIST, "{}", "X-Spike-Consistency: at-least=0.1").status()).isEqualTo(410);
@@ -187,7 +187,7 @@ class ReadModesIT {
   @Test
   void atLeastUnreachablePositionReturns503Lagging() throws Exception {
     String beyond = put("never/comes", "x").replace("1.", "1.9000000");
-    Answer response = follower.post(LIST, "{}", "X-Spike-Consistency: at-least=" + beyond);
+    Response response = follower.post(LIST, "{}", "X-Spike-Consistency: at-least=" + beyond);
     assertThat(response.status()).isEqualTo(503);
     assertThat(response.header("X-Spike-Reason")).isEqualTo("lagging");
     assertThat(response.header("X-Spike-Message")).startsWith("this node is at position 1.")

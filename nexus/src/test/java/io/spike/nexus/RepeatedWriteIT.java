@@ -106,7 +106,7 @@ class RepeatedWriteIT {
     }
     assertThat(caller.write("repeated/pushed", "a", none)).isEqualTo(1);
     assertThatThrownBy(() -> caller.write("repeated/pushed", "a", none)).as("another request")
-        .satisfies(KvCaller::isConflict);
+        .satisfies(KvCaller::assertConflict);
   }
 
   @Test
@@ -116,7 +116,7 @@ class RepeatedWriteIT {
       failWrite(Network.LOSES_RESPONSES, () -> caller.write(path, "a", cas));
       caller.change(path, Action.DELETE, List.of());
       if (cas.isPresent()) {
-        assertThatThrownBy(() -> caller.write(path, "a", cas)).satisfies(KvCaller::isConflict);
+        assertThatThrownBy(() -> caller.write(path, "a", cas)).satisfies(KvCaller::assertConflict);
       } else {
         assertThat(caller.write(path, "a", cas)).isEqualTo(2);
       }

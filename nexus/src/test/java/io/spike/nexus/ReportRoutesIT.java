@@ -9,7 +9,7 @@ import io.spike.api.SimulateAnswer;
 import io.spike.api.WhyAnswer;
 import io.spike.api.wire.ReportCodecs;
 import io.spike.api.wire.SimulateCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ReportRoutesIT {
 
   /** Returns the position of the write. */
   private static String write(TestCluster cluster, String target, String body) throws Exception {
-    Answer response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
+    Response response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return response.header("X-Spike-Position");
   }
@@ -41,7 +41,7 @@ class ReportRoutesIT {
   }
 
   private static List<Difference> diff(TestCluster cluster, String caller, String from, String to) throws Exception {
-    Answer response = cluster.client(cluster.follower(), caller).post(DIFF,
+    Response response = cluster.client(cluster.follower(), caller).post(DIFF,
         "{\"from\":\"" + from + "\",\"to\":\"" + to + "\"}");
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     assertThat(response.body()).doesNotContain("canary-reported");
@@ -54,12 +54,12 @@ class ReportRoutesIT {
   void diffShowsOldAndNewStateAndActors(TestCluster cluster) throws Exception {
     put(cluster, "tenants/diffed/kept");
     put(cluster, "tenants/diffed/gone");
-    String begin = allow(cluster, "diffed", TestCluster.STRANGER, "a");
+    String begin = allow(cluster, "diffed", TestCluster.OUTSIDER, "a");
     put(cluster, "tenants/diffed/kept");
     put(cluster, "tenants/diffed/kept");
     put(cluster, "tenants/diffed/new");
     write(cluster, SECRETS + "?action=delete", "{\"path\":\"tenants/diffed/gone\",\"versions\":[]}");
-    String end = allow(cluster, "diffed", TestCluster.STRANGER, "b");
+    String end = allow(cluster, "diffed", TestCluster.OUTSIDER, "b");
     put(cluster, "tenants/diffed/later");
 
     List<Difference> found = diff(cluster, TestCluster.SUPERUSER, begin, end);
@@ -69,12 +69,12 @@ class ReportRoutesIT {
             org.assertj.core.groups.Tuple.tuple("secret", "tenants/diffed/new", "", "version 1"),
             org.assertj.core.groups.Tuple.tuple("secret", "tenants/diffed/gone", "version 1", ""),
             org.assertj.core.groups.Tuple.tuple("policy", "diffed",
-                "version 1: read on ^a$ to ^" + TestCluster.STRANGER + "$",
-                "version 2: read on ^b$ to ^" + TestCluster.STRANGER + "$"));
+                "version 1: read on ^a$ to ^" + TestCluster.OUTSIDER + "$",
+                "version 2: read on ^b$ to ^" + TestCluster.OUTSIDER + "$"));
     assertThat(found.getFirst().entries()).isEqualTo(2);
     assertThat(found.getFirst().actors()).containsExactly(TestCluster.SUPERUSER);
     assertThat(diff(cluster, "spiffe://spike.ist/spike/pilot/scope/tenants/diffed", begin, end)).hasSize(3);
-    assertThat(cluster.client(0, TestCluster.STRANGER).post(DIFF, "{\"from\":\"1.1\"}").status()).isEqualTo(401);
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(DIFF, "{\"from\":\"1.1\"}").status()).isEqualTo(401);
     assertThat(cluster.client(0, TestCluster.SUPERUSER).post(DIFF, "{\"from\":\"2026\"}").status()).isEqualTo(400);
   }
 
@@ -84,7 +84,7 @@ class ReportRoutesIT {
     put(cluster, "termed/x");
     write(cluster, "/v1/tenants/parts?action=update",
         "{\"name\":\"termed\",\"part\":\"team\",\"limits\":{\"secrets\":5}}");
-    Answer metadata = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text("PUT",
+    Response metadata = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text("PUT",
         "/v1/secret/metadata/termed/x",
         "{\"custom_metadata\":{\"owner\":\"canary-reported\"}}");
     assertThat(metadata.status()).as(metadata.body()).isEqualTo(204);
@@ -116,14 +116,14 @@ class ReportRoutesIT {
   }
 
   private static WhyAnswer why(TestCluster cluster, String caller, String reference) throws Exception {
-    Answer response = cluster.client(cluster.follower(), caller).post(WHY, "{\"reference\":\"" + reference + "\"}");
+    Response response = cluster.client(cluster.follower(), caller).post(WHY, "{\"reference\":\"" + reference + "\"}");
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return ReportCodecs.WHY_ANSWER.decode(response.body().getBytes(UTF_8));
   }
 
   @Test
   void whyNamesRevokingChangeAndNearestPolicies(TestCluster cluster) throws Exception {
-    String id = TestCluster.STRANGER + "/why";
+    String id = TestCluster.OUTSIDER + "/why";
     put(cluster, "why/secret");
     allow(cluster, "why-gave", id, "why/.*");
     allow(cluster, "why-other", id + "2", "why/.*");
@@ -131,7 +131,7 @@ class ReportRoutesIT {
     String get = "{\"path\":\"why/secret\"}";
     assertThat(caller.post(SECRETS + "?action=get", get).status()).isEqualTo(200);
     String revokedAt = allow(cluster, "why-gave", id, "why/else");
-    Answer denied = caller.post(SECRETS + "?action=get", get);
+    Response denied = caller.post(SECRETS + "?action=get", get);
     assertThat(denied.status()).isEqualTo(401);
     assertThat(denied.header("X-Spike-Message")).as("the caller gets no details").isEqualTo("permission denied");
 
@@ -161,17 +161,17 @@ class ReportRoutesIT {
   @Test
   void whyAttributesDenialToTenantClosure(TestCluster cluster)
       throws Exception {
-    String id = TestCluster.STRANGER + "/shut-out";
+    String id = TestCluster.OUTSIDER + "/shut-out";
     put(cluster, "tenants/shut/a");
     allow(cluster, "shut", id, "tenants/shut/a");
     RawHttps caller = cluster.client(cluster.leader(), id);
     String get = "{\"path\":\"tenants/shut/a\"}";
     assertThat(caller.post(SECRETS + "?action=get", get).status()).isEqualTo(200);
     String pilot = "spiffe://spike.ist/spike/pilot/scope/tenants/shut";
-    Answer closed = cluster.client(cluster.leader(), pilot).post("/v1/tenants?action=close", "{\"name\":\"shut\"}");
+    Response closed = cluster.client(cluster.leader(), pilot).post("/v1/tenants?action=close", "{\"name\":\"shut\"}");
     assertThat(closed.status()).isEqualTo(200);
     write(cluster, POLICIES + "?action=delete", "{\"id\":\"shut\"}");
-    Answer denied = caller.post(SECRETS + "?action=get", get);
+    Response denied = caller.post(SECRETS + "?action=get", get);
     assertThat(denied.status()).isEqualTo(401);
 
     WhyAnswer.Lost lost = Objects.requireNonNull(
@@ -184,8 +184,8 @@ class ReportRoutesIT {
 
   @Test
   void simulateReportsLostAndGainedAccess(TestCluster cluster) throws Exception {
-    String reader = TestCluster.STRANGER + "/reads";
-    String refused = TestCluster.STRANGER + "/refused";
+    String reader = TestCluster.OUTSIDER + "/reads";
+    String refused = TestCluster.OUTSIDER + "/refused";
     put(cluster, "simulated/a");
     allow(cluster, "simulated", reader, "simulated/.*");
     String get = "{\"path\":\"simulated/a\"}";
@@ -207,14 +207,14 @@ class ReportRoutesIT {
             org.assertj.core.groups.Tuple.tuple(true, refused, "secret get", "simulated/a",
                 "policy simulated version 2", 1L));
     assertThat(effects(cluster, "{\"since\":\"2026-01-01T00:00:00Z\"}")).isEmpty();
-    Answer typo = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate",
+    Response typo = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate",
         "{\"since\":\"2026-01-01T00:00:00Z\",\"deleted\":[\"simulatd\"]}");
     assertThat(typo.status()).as("a mistyped policy name is an error").isEqualTo(400);
   }
 
   @Test
   void simulateReportsLostPolicyAdministration(TestCluster cluster) throws Exception {
-    String id = TestCluster.STRANGER + "/administers";
+    String id = TestCluster.OUTSIDER + "/administers";
     allow(cluster, "simulated-acl", id, "spike/system/acl");
     assertThat(cluster.client(0, id).post(POLICIES + "?action=get", "{\"id\":\"simulated-acl\"}").status())
         .isEqualTo(200);
@@ -229,7 +229,7 @@ class ReportRoutesIT {
 
   @Test
   void simulatedOperatorPolicyGrantsNothingInClosedTenant(TestCluster cluster) throws Exception {
-    String refused = TestCluster.STRANGER + "/closed-out";
+    String refused = TestCluster.OUTSIDER + "/closed-out";
     List<String> paths = List.of("tenants/simulated-closed/a", "simulated-open/a");
     for (String path : paths) {
       put(cluster, path);
@@ -248,7 +248,7 @@ class ReportRoutesIT {
 
   private static List<SimulateAnswer.Effect> effects(TestCluster cluster, String change) {
     try {
-      Answer response = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate", change);
+      Response response = cluster.client(0, TestCluster.SUPERUSER).post("/v1/acl/simulate", change);
       assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
       return SimulateCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).effects();
     } catch (Exception e) {

@@ -9,7 +9,7 @@ import io.spike.api.KeeperState;
 import io.spike.api.NodeRole;
 import io.spike.api.SealState;
 import io.spike.api.wire.ClusterCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -55,15 +55,15 @@ class ReportsIT {
   }
 
   private static ClusterAnswer report(TestCluster cluster, int node) throws Exception {
-    Answer response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster");
+    Response response = cluster.client(node, TestCluster.SUPERUSER).get("/v1/cluster");
     assertThat(response.status()).isEqualTo(200);
     return ClusterCodecs.CLUSTER_ANSWER.decode(response.body().getBytes(StandardCharsets.UTF_8));
   }
 
   @Test
   void healthDistinguishesLeaderFromFollower(TestCluster cluster) throws Exception {
-    Answer leader = cluster.client(cluster.leader(), TestCluster.STRANGER).get("/health");
-    Answer follower = cluster.client(cluster.follower(), TestCluster.STRANGER).get("/health");
+    Response leader = cluster.client(cluster.leader(), TestCluster.OUTSIDER).get("/health");
+    Response follower = cluster.client(cluster.follower(), TestCluster.OUTSIDER).get("/health");
 
     assertThat(leader.status()).isEqualTo(200);
     assertThat(leader.body()).startsWith("{\"initialized\":true,\"sealed\":false,\"role\":\"leader\",");

@@ -8,7 +8,7 @@ import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreRequest;
 import io.spike.api.wire.OperatorCodecs;
 import io.spike.keeper.KeeperClient;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +42,7 @@ class RestoreIT {
       assertThat(cluster.client(0, TestCluster.SUPERUSER)
           .post(SECRETS, "{\"path\":\"db/creds\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
       List<byte[]> shards = recover(cluster, cluster.follower());
-      Answer live = restore(cluster, 0, 1, shards.get(0));
+      Response live = restore(cluster, 0, 1, shards.get(0));
       assertThat(live.status()).isEqualTo(400);
       assertThat(live.body())
           .isEqualTo("{\"collected\":0,\"remaining\":0,\"restored\":false,\"err\":\"api_bad_request\"}");
@@ -66,14 +66,14 @@ class RestoreIT {
       int untouched = IntStream.range(0, 3).filter(node -> node != old && node != entryNode).findFirst().orElseThrow();
       assertThat(restore(cluster, untouched, 3, shards.get(2)).body()).as("no shard came through this node before")
           .startsWith("{\"collected\":1,\"remaining\":1,\"restored\":false,\"note\":\"the leader changed, so");
-      cluster.startAgain(old);
+      cluster.restart(old);
       assertThat(restore(cluster, old, 2, shards.get(1)).body())
           .isEqualTo("{\"collected\":2,\"remaining\":0,\"restored\":true}");
 
       cluster.awaitServing();
       assertThat(cluster.client(entryNode, TestCluster.SUPERUSER)
           .post(SECRETS + "?action=get", "{\"path\":\"db/creds\"}").body()).isEqualTo("{\"data\":{\"v\":\"x\"}}");
-      TestCluster.await("all Keepers hold their shard again", () -> cluster.node(cluster.leader()).state().facts()
+      TestCluster.await("all Keepers hold their shard again", () -> cluster.node(cluster.leader()).state().status()
           .keepers().equals(List.of(KeeperState.HOLDS_SHARD, KeeperState.HOLDS_SHARD, KeeperState.HOLDS_SHARD)));
       String submitters = "\"reason\":\"shard 2 by " + RESTORER + "/2, shard 3 by " + RESTORER + "/3\"";
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"Unsealed\"}").body())
@@ -97,12 +97,12 @@ class RestoreIT {
       }
       assertThat(restore(cluster, 0, 3, shards.get(2)).body()).as("a shard given before the unseal does not count")
           .isEqualTo("{\"collected\":1,\"remaining\":1,\"restored\":false}");
-      Answer last = restore(cluster, 0, 1, shards.get(0));
+      Response last = restore(cluster, 0, 1, shards.get(0));
       assertThat(last.body()).isEqualTo("{\"collected\":2,\"remaining\":0,\"restored\":true}");
       cluster.awaitServing();
       assertThat(restore(cluster, 0, 2, shards.get(1)).body())
           .as("later calls report success and do nothing").isEqualTo(last.body());
-      TestCluster.await("every shard submission is in the log", () -> cluster.node(0).unrecorded()
+      TestCluster.await("every shard submission is in the log", () -> cluster.node(0).journalBacklog()
           .bytes() == 0);
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/log", "{\"kind\":\"AccessRecorded\"}").body()
           .split("\"operation\":\"operator restore\"", -1)).hasSize(1 + 4);
@@ -112,12 +112,12 @@ class RestoreIT {
   @Test
   void recoverAndRestoreRejectOtherRolesAndBadRequests() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT", "5"))) {
-      for (String id : List.of(TestCluster.SUPERUSER, TestCluster.STRANGER, RESTORER)) {
+      for (String id : List.of(TestCluster.SUPERUSER, TestCluster.OUTSIDER, RESTORER)) {
         assertResponse(cluster.client(0, id).post(RECOVER, "{}"), 401,
             "{\"shards\":null,\"err\":\"access_unauthorized\"}");
       }
       String failed = "{\"collected\":0,\"remaining\":0,\"restored\":false,\"err\":\"";
-      for (String id : List.of(TestCluster.SUPERUSER, TestCluster.STRANGER, RECOVERER)) {
+      for (String id : List.of(TestCluster.SUPERUSER, TestCluster.OUTSIDER, RECOVERER)) {
         assertResponse(cluster.client(0, id).post(RESTORE, "{}"), 401, failed + "access_unauthorized\"}");
       }
       assertResponse(cluster.client(0, RECOVERER).post(RECOVER, ""), 400,
@@ -157,13 +157,13 @@ class RestoreIT {
     }
   }
 
-  private static void assertResponse(Answer response, int status, String body) {
+  private static void assertResponse(Response response, int status, String body) {
     assertThat(response.status()).isEqualTo(status);
     assertThat(response.body()).isEqualTo(body);
   }
 
   private static List<byte[]> recover(TestCluster cluster, int node) throws Exception {
-    Answer response = cluster.client(node, RECOVERER).post(RECOVER, "{}");
+    Response response = cluster.client(node, RECOVERER).post(RECOVER, "{}");
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.body()).matches("\\{\"shards\":\\{\"1\":\\[(\\d+,){31}\\d+],\"2\":\\[(\\d+,){31}\\d+],"
         + "\"3\":\\[(\\d+,){31}\\d+]}}");
@@ -174,7 +174,7 @@ class RestoreIT {
   }
 
   /** Submits each shard under a different identity. */
-  private static Answer restore(TestCluster cluster, int node, int id, byte[] shard) throws IOException {
+  private static Response restore(TestCluster cluster, int node, int id, byte[] shard) throws IOException {
     return cluster.client(node, RESTORER + "/" + id).post(RESTORE,
         new String(OperatorCodecs.RESTORE_REQUEST.encode(new RestoreRequest(id, shard)), UTF_8));
   }
@@ -190,7 +190,7 @@ class RestoreIT {
       cluster.start(i);
     }
     cluster.leader();
-    Answer sealed = cluster.client(0, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"db/creds\"}");
+    Response sealed = cluster.client(0, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"db/creds\"}");
     assertThat(sealed.status()).isEqualTo(503);
   }
 
@@ -198,11 +198,11 @@ class RestoreIT {
       throws IOException {
     byte[] mistyped = shards.get(1).clone();
     mistyped[31] ^= 1;
-    Answer wrong = restore(cluster, node, 2, mistyped);
+    Response wrong = restore(cluster, node, 2, mistyped);
     assertThat(wrong.status()).as(wrong.toString()).isEqualTo(400);
     assertThat(wrong.header("X-Spike-Message"))
         .startsWith("shard 2 is not valid for root epoch 1: it is mistyped");
-    Answer mixedUp = restore(cluster, node, 1, shards.get(1));
+    Response mixedUp = restore(cluster, node, 1, shards.get(1));
     assertThat(mixedUp.status()).isEqualTo(400);
     assertThat(mixedUp.header("X-Spike-Message")).isEqualTo("shard 2 was submitted with the wrong index 1");
   }

@@ -8,7 +8,7 @@ import io.spike.api.RestoreRequest;
 import io.spike.api.wire.OperatorCodecs;
 import io.spike.keeper.KeeperClient;
 import io.spike.keeper.KeeperException;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.cluster.Cluster;
 import io.spike.store.crypto.SecretBytes;
 import java.io.IOException;
@@ -48,10 +48,10 @@ class RootRotationIT {
       List<byte[]> old = recover(cluster);
 
       cluster.stopKeeper(2);
-      Answer started = rotate(cluster, false);
+      Response started = rotate(cluster, false);
       assertThat(started.body()).isEqualTo("{\"epoch\":2,\"rotation\":\"distributing new shards to the Keepers, then"
           + " rewrapping keys and closing epoch 1; recovery shards of epoch 1 remain valid until then\"}");
-      Answer second = rotate(cluster, false);
+      Response second = rotate(cluster, false);
       assertThat(second.status()).isEqualTo(409);
       assertThat(second.header("X-Spike-Message")).contains("rotation to epoch 2 is already in progress");
       assertThat(rotate(cluster, true).header("X-Spike-Message")).contains("has not finished yet");
@@ -75,7 +75,7 @@ class RootRotationIT {
       loseNodesAndKeeper(cluster, 1);
       assertThat(get(cluster, "tenants/coke/db")).isEqualTo("{\"data\":{\"v\":\"2\"}}");
 
-      Answer closed = restore(cluster, 1, old.get(0));
+      Response closed = restore(cluster, 1, old.get(0));
       assertThat(closed.status()).isEqualTo(400);
       assertThat(closed.header("X-Spike-Message")).isEqualTo(
           "shard 1 belongs to closed root epoch 1; use the shards of root epoch 2");
@@ -157,7 +157,7 @@ class RootRotationIT {
       assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
       TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
-      Answer another = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE,
+      Response another = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE,
           "{\"key\":\"root\",\"dropOldRecovery\":true}", "X-Spike-Request-Id: r1");
       assertThat(another.status()).isEqualTo(409);
       assertThat(sendTwice(cluster, "r2", "{\"key\":\"root\",\"dropOldRecovery\":true}")).isEqualTo("{\"epoch\":2}");
@@ -168,9 +168,9 @@ class RootRotationIT {
 
   /** Sends the same request ID twice, asserts that the responses match, and returns the first. */
   private static String sendTwice(TestCluster cluster, String id, String body) throws IOException {
-    Answer first = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, body, "X-Spike-Request-Id: " + id);
+    Response first = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, body, "X-Spike-Request-Id: " + id);
     assertThat(first.status()).as(first.toString()).isEqualTo(200);
-    Answer again = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, body, "X-Spike-Request-Id: " + id);
+    Response again = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, body, "X-Spike-Request-Id: " + id);
     assertThat(again.status()).as(again.toString()).isEqualTo(200);
     assertThat(again.body().substring(0, 10)).isEqualTo(first.body().substring(0, 10));
     return first.body();
@@ -179,14 +179,14 @@ class RootRotationIT {
   @Test
   void rotationRequiresSuperuserAndValidRequest() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
-      for (String id : List.of(TestCluster.STRANGER, RECOVERER, RESTORER)) {
-        Answer denied = cluster.client(0, id).post(ROTATE, "{\"key\":\"root\"}");
+      for (String id : List.of(TestCluster.OUTSIDER, RECOVERER, RESTORER)) {
+        Response denied = cluster.client(0, id).post(ROTATE, "{\"key\":\"root\"}");
         assertThat(denied.status()).isEqualTo(401);
         assertThat(denied.body()).isEqualTo("{\"epoch\":0,\"err\":\"access_unauthorized\"}");
       }
       for (String body : List.of("", "{}", "{\"key\":\"tenants\"}", "{\"key\":1}",
           "{\"key\":\"root\",\"tenant\":\"pepsi\"}", "{\"key\":\"tenant\",\"dropOldRecovery\":true}")) {
-        Answer bad = post(cluster, ROTATE, body);
+        Response bad = post(cluster, ROTATE, body);
         assertThat(bad.status()).as(body).isEqualTo(400);
         assertThat(bad.body()).isEqualTo("{\"epoch\":0,\"err\":\"api_bad_request\"}");
       }
@@ -222,7 +222,7 @@ class RootRotationIT {
     }
     cluster.restartKeeper(keeper);
     for (int i = 0; i < 3; i++) {
-      cluster.startAgain(i);
+      cluster.restart(i);
     }
     cluster.awaitServing();
   }
@@ -239,7 +239,7 @@ class RootRotationIT {
     }
   }
 
-  private static Answer rotate(TestCluster cluster, boolean dropOldRecovery) throws IOException {
+  private static Response rotate(TestCluster cluster, boolean dropOldRecovery) throws IOException {
     return post(cluster, ROTATE, "{\"key\":\"root\",\"dropOldRecovery\":" + dropOldRecovery + "}");
   }
 
@@ -252,7 +252,7 @@ class RootRotationIT {
     return post(cluster, SECRETS + "?action=get", "{\"path\":\"" + path + "\"}").body();
   }
 
-  private static Answer post(TestCluster cluster, String route, String body) throws IOException {
+  private static Response post(TestCluster cluster, String route, String body) throws IOException {
     return cluster.client(0, TestCluster.SUPERUSER).post(route, body);
   }
 
@@ -265,13 +265,13 @@ class RootRotationIT {
   }
 
   private static List<byte[]> recover(TestCluster cluster) throws Exception {
-    Answer response = cluster.client(0, RECOVERER).post("/v1/operator/recover", "{}");
+    Response response = cluster.client(0, RECOVERER).post("/v1/operator/recover", "{}");
     assertThat(response.status()).isEqualTo(200);
     RecoverAnswer recovered = OperatorCodecs.RECOVER_ANSWER.decode(response.body().getBytes(UTF_8));
     return List.copyOf(Objects.requireNonNull(recovered.shards()).values());
   }
 
-  private static Answer restore(TestCluster cluster, int id, byte[] shard) throws IOException {
+  private static Response restore(TestCluster cluster, int id, byte[] shard) throws IOException {
     return cluster.client(0, RESTORER).post("/v1/operator/restore",
         new String(OperatorCodecs.RESTORE_REQUEST.encode(new RestoreRequest(id, shard)), UTF_8));
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.LogAnswer;
 import io.spike.api.LogEntry;
 import io.spike.api.wire.LogCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,16 +35,16 @@ class ScopeIT {
     allowed(superuser.post(SECRETS, "{\"path\":\"db/scope\"" + VALUES));
   }
 
-  private static Answer allowed(Answer response) {
+  private static Response allowed(Response response) {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return response;
   }
 
-  private static void denied(Answer response) {
+  private static void denied(Response response) {
     assertThat(response.status()).isEqualTo(401);
   }
 
-  private static long sequence(Answer response) {
+  private static long sequence(Response response) {
     return Long.parseLong(response.header("X-Spike-Position").substring(2));
   }
 

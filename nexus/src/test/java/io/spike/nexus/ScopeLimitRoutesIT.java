@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.TenantPartsAnswer.Part;
 import io.spike.api.wire.TenantPartCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.log.Writer;
 import io.spike.store.proposal.Caller;
 import io.spike.store.proposal.Mutation;
@@ -30,16 +30,16 @@ class ScopeLimitRoutesIT {
   private static final String SECRETS = "/v1/store/secrets";
   private static final String SCOPE = "spiffe://spike.ist/spike/pilot/scope/tenants/";
 
-  private static Answer put(RawHttps client, String path) throws Exception {
+  private static Response put(RawHttps client, String path) throws Exception {
     return client.post(SECRETS, "{\"path\":\"tenants/" + path + "\",\"values\":{\"a\":\"b\"}}");
   }
 
-  private static Answer limit(RawHttps client, String tenant, String scope, String limits) throws Exception {
+  private static Response limit(RawHttps client, String tenant, String scope, String limits) throws Exception {
     return client.post(PARTS + "?action=update",
         "{\"name\":\"" + tenant + "\",\"part\":\"" + scope + "\",\"limits\":{" + limits + "}}");
   }
 
-  private static List<Part> scopes(Answer response) throws Exception {
+  private static List<Part> scopes(Response response) throws Exception {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return TenantPartCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).parts();
   }
@@ -70,7 +70,7 @@ class ScopeLimitRoutesIT {
         .isEqualTo(401);
     assertThat(limit(cluster.client(0, SCOPE + "other"), "parted", "team-a", "\"secrets\":50").status())
         .isEqualTo(401);
-    assertThat(limit(cluster.client(0, TestCluster.STRANGER), "parted", "team-a", "\"secrets\":50").status())
+    assertThat(limit(cluster.client(0, TestCluster.OUTSIDER), "parted", "team-a", "\"secrets\":50").status())
         .isEqualTo(401);
 
     assertThat(visibleScopes(tenant)).containsExactly("team-a", "team-a/sub", "team-b");
@@ -137,16 +137,16 @@ class ScopeLimitRoutesIT {
     assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
     scopes(limit(pilot, "doors", "team-a", "\"secrets\":1"));
     String message = "scope team-a has reached its limit on secrets: the limit is 1 and current usage is 1";
-    Answer refused = put(pilot, "doors/team-a/y");
+    Response refused = put(pilot, "doors/team-a/y");
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.body()).contains("tenant_limit_reached");
     assertThat(refused.header("X-Spike-Message")).isEqualTo(message);
-    Answer imported = pilot.post("/v1/operator/import", "{\"path\":\"tenants/doors/team-a/y\",\"version\":1,"
+    Response imported = pilot.post("/v1/operator/import", "{\"path\":\"tenants/doors/team-a/y\",\"version\":1,"
         + "\"values\":{\"v\":\"1\"},\"createdTime\":\"2026-01-01T10:00:00Z\","
         + "\"secretCreatedTime\":\"2025-12-31T00:00:00Z\",\"maxVersions\":3}");
     assertThat(imported.status()).isEqualTo(507);
     assertThat(imported.header("X-Spike-Message")).isEqualTo(message);
-    Answer vault = pilot.text("POST", "/v1/secret/data/team-a/y", "{\"data\":{\"v\":\"1\"}}",
+    Response vault = pilot.text("POST", "/v1/secret/data/team-a/y", "{\"data\":{\"v\":\"1\"}}",
         "X-Vault-Namespace: doors");
     assertThat(vault.status()).isEqualTo(400);
     assertThat(vault.body()).contains(message);

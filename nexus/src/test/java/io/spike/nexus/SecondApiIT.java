@@ -8,7 +8,7 @@ import io.spike.api.wire.ValuesJson;
 import io.spike.identity.SpiffeId;
 import io.spike.identity.Tls;
 import io.spike.identity.http.MtlsServer;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.http.Router;
@@ -86,7 +86,7 @@ class SecondApiIT {
         .start(MtlsServer.Settings.of("second-api", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             cluster.identity("spiffe://spike.ist/spike/nexus/1"), _ -> true, Limits.MAX_BODY_BYTES), router);
     superuser = new RawHttps(cluster.identity(TestCluster.SUPERUSER), cluster.roles::isNexus, server.port());
-    outsider = new RawHttps(cluster.identity(TestCluster.STRANGER), cluster.roles::isNexus, server.port());
+    outsider = new RawHttps(cluster.identity(TestCluster.OUTSIDER), cluster.roles::isNexus, server.port());
   }
 
   @AfterEach
@@ -96,16 +96,16 @@ class SecondApiIT {
 
   @Test
   void bothApisShareSecrets() throws Exception {
-    Answer put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}", KvApi.NAMESPACE + ": second-api");
+    Response put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}", KvApi.NAMESPACE + ": second-api");
     assertThat(put.status()).as(put.body()).isEqualTo(200);
     assertThat(put.body()).isEqualTo("{\"version\":1}");
-    Answer got = superuser.post(SPIKE + "?action=list", "{}");
+    Response got = superuser.post(SPIKE + "?action=list", "{}");
     assertThat(got.body()).contains("tenants/second-api/team/db(main)");
     assertThat(superuser.text("GET", DATA + "team/db(main)", "", KvApi.NAMESPACE + ": second-api").body())
         .isEqualTo("{\"user\":\"a\"}");
 
     assertThat(superuser.post(SPIKE, "{\"path\":\"second-api\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
-    Answer deleted = superuser.text("DELETE", DATA + "second-api", "");
+    Response deleted = superuser.text("DELETE", DATA + "second-api", "");
     assertThat(deleted.status()).isEqualTo(204);
     assertThat(deleted.header("X-Kv-Index")).startsWith("1.");
     assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"second-api\"}").status()).isEqualTo(404);
@@ -113,14 +113,14 @@ class SecondApiIT {
 
   @Test
   void eachApiRendersItsOwnErrors() throws Exception {
-    Answer missing = superuser.text("GET", DATA + "nothing/here", "");
+    Response missing = superuser.text("GET", DATA + "nothing/here", "");
     assertThat(missing.status()).isEqualTo(404);
     assertThat(missing.body()).isEqualTo("{\"errors\":[]}");
     assertThat(missing.headers()).doesNotContainKeys("x-spike-node", "X-Spike-Node");
     assertThat(superuser.text("PATCH", DATA + "nothing", "").status()).isEqualTo(405);
     assertThat(superuser.text("GET", "/v1/kv/elsewhere", "").status()).isEqualTo(404);
     assertThat(superuser.text("GET", DATA + "%zz", "").status()).isEqualTo(400);
-    Answer spikeResponse = superuser.text("GET", "/v1/other", "");
+    Response spikeResponse = superuser.text("GET", "/v1/other", "");
     assertThat(spikeResponse.status()).isEqualTo(400);
     assertThat(spikeResponse.body()).isEqualTo("{\"err\":\"api_bad_request\"}");
   }
@@ -128,7 +128,7 @@ class SecondApiIT {
   @Test
   void secondApiAuthorizesItsCallerAndRecordsDenials() throws Exception {
     assertThat(superuser.text("PUT", DATA + "guarded", "{}").status()).isEqualTo(200);
-    Answer forbidden = outsider.text("GET", DATA + "guarded", "");
+    Response forbidden = outsider.text("GET", DATA + "guarded", "");
     assertThat(forbidden.status()).isEqualTo(403);
     assertThat(forbidden.body()).isEqualTo("{\"errors\":[\"permission denied\"]}");
     assertThat(denied).containsExactly("guarded");
@@ -184,7 +184,7 @@ class SecondApiIT {
     int more = 40;
     CompletableFuture<Void> end = new CompletableFuture<>();
     try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2)
-        .sslContext(Tls.client(cluster.identity(TestCluster.STRANGER), cluster.roles::isNexus))
+        .sslContext(Tls.client(cluster.identity(TestCluster.OUTSIDER), cluster.roles::isNexus))
         .sslParameters(Tls.parameters()).build();
         AutoCloseable _ = () -> end.complete(null)) {
       HttpRequest delete = HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + server.port() + DATA + "a"))

@@ -9,7 +9,7 @@ import io.spike.api.Change;
 import io.spike.api.SecretDetails;
 import io.spike.api.wire.SecretNameCodecs;
 import io.spike.api.wire.WatchCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.RawHttps.Lines;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.call.Failure;
@@ -96,11 +96,11 @@ class SecretContractIT {
       this.path = tenant.isEmpty() ? name : "tenants/" + tenant + "/" + name;
     }
 
-    Answer post(String route, String fields, String... headers) throws IOException {
+    Response post(String route, String fields, String... headers) throws IOException {
       return client.post(route, ("{'path':'" + path + "'" + fields + "}").replace('\'', '"'), headers);
     }
 
-    Answer vault(String method, String route, String body) throws IOException {
+    Response vault(String method, String route, String body) throws IOException {
       return client.text(method, "/v1/secret/" + route, body.replace('\'', '"'), "X-Vault-Namespace: " + tenant,
           "Content-Type: application/" + (method.equals("PATCH") ? "merge-patch+json" : "json"));
     }
@@ -109,7 +109,7 @@ class SecretContractIT {
       ok(vault("POST", "metadata/" + name, metadata));
     }
 
-    Answer put(String value) throws IOException {
+    Response put(String value) throws IOException {
       return switch (api) {
         case SPIKE -> post("/v1/store/secrets", ",'values':{'k':'" + value + "'}");
         case NATIVE -> post("/v1/secrets/write", ",'values':{'k':'" + value + "'}");
@@ -118,7 +118,7 @@ class SecretContractIT {
     }
 
     /** SPIKE's put has neither check-and-set nor patch, so its clients use the native route. A negative {@code cas} is left out. */
-    Answer write(boolean patch, long cas, String key) throws IOException {
+    Response write(boolean patch, long cas, String key) throws IOException {
       return api == Api.VAULT
           ? vault(patch ? "PATCH" : "POST", "data/" + name,
               "{'data':{'" + key + "':'v'}" + (cas < 0 ? "" : ",'options':{'cas':" + cas + "}") + "}")
@@ -126,13 +126,13 @@ class SecretContractIT {
               ",'patch':" + patch + ",'values':{'" + key + "':'v'}" + (cas < 0 ? "" : ",'cas':" + cas));
     }
 
-    Answer get(long version) throws IOException {
+    Response get(long version) throws IOException {
       return api == Api.VAULT
           ? vault("GET", "data/" + name + "?version=" + version, "")
           : post("/v1/store/secrets?action=get", ",'version':" + version);
     }
 
-    Answer change(String action, long version) throws IOException {
+    Response change(String action, long version) throws IOException {
       return switch (api) {
         case SPIKE -> post("/v1/store/secrets?action=" + action, ",'versions':[" + version + "]");
         case NATIVE -> post("/v1/secrets/" + action, ",'versions':[" + version + "]");
@@ -165,7 +165,7 @@ class SecretContractIT {
     }
   }
 
-  private static Answer ok(Answer response) {
+  private static Response ok(Response response) {
     assertThat(response.status()).as("%s %s", response.header("X-Spike-Message"), response.body()).isIn(200, 204);
     return response;
   }
@@ -206,7 +206,7 @@ class SecretContractIT {
     Secret secret = new Secret(api, target);
     ok(secret.put("first"));
     secret.configure("{'cas_required':true}");
-    for (Answer refused : new Answer[]{secret.put("second"), secret.write(true, -1, "j")}) {
+    for (Response refused : new Response[]{secret.put("second"), secret.write(true, -1, "j")}) {
       assertThat(refused.status()).isEqualTo(400);
       assertThat(api == Api.VAULT ? refused.body() : refused.header("X-Spike-Message"))
           .contains(api == Api.VAULT ? "check-and-set parameter required for this call" : "spike secret put --cas");
@@ -364,7 +364,7 @@ class SecretContractIT {
     SecretDetails details = secret.details();
     assertThat(details.customMetadata()).isEqualTo(Map.of("owner", "web"));
     assertThat(details.maxVersions()).isEqualTo(4);
-    Answer vault = ok(secret.vault("GET", "metadata/" + secret.name, ""));
+    Response vault = ok(secret.vault("GET", "metadata/" + secret.name, ""));
     assertThat(details.deleteVersionAfter()).isEqualTo(VaultCalls.text(vault, "data", "delete_version_after"));
     assertThat(details.versions().getFirst().expiryTime())
         .isEqualTo(Instant.parse(VaultCalls.text(vault, "data", "versions", "1", "deletion_time")));
@@ -443,7 +443,7 @@ class SecretContractIT {
   void watchHidesMetadataAndExpiryOfUnreadableSecret() throws Exception {
     Secret hidden = new Secret(Api.NATIVE, Target.LEADER);
     Secret shown = new Secret(Api.NATIVE, Target.LEADER);
-    String id = TestCluster.STRANGER + "/contract";
+    String id = TestCluster.OUTSIDER + "/contract";
     String from = ok(shown.client.post("/v1/acl/policy", "{\"name\":\"contract\",\"spiffeidPattern\":\"^" + id
         + "$\",\"pathPattern\":\"^" + shown.path + "$\",\"permissions\":[\"read\"]}")).header(POSITION);
     hidden.putExpired();
@@ -465,7 +465,7 @@ class SecretContractIT {
 
   @Test
   void watchLoadsOnlyReadableSecretsUpToLimit() throws Exception {
-    String id = TestCluster.STRANGER + "/contract-limit";
+    String id = TestCluster.OUTSIDER + "/contract-limit";
     Secret first = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");
     Secret second = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");
     first.putExpired();
@@ -490,7 +490,7 @@ class SecretContractIT {
 
   @Test
   void watchReportsExpiryOfNewlyReadableSecret() throws Exception {
-    String id = TestCluster.STRANGER + "/contract-granted";
+    String id = TestCluster.OUTSIDER + "/contract-granted";
     Secret secret = new Secret(Api.NATIVE, Target.LEADER);
     secret.configure("{'delete_version_after':'1h'}");
     ok(secret.put("first"));
@@ -559,7 +559,7 @@ class SecretContractIT {
     int sealed = api == Api.VAULT ? 503 : 423;
     TestCluster.await("the tenant is sealed", () -> status(secret) == sealed);
     assertThat(Stream.of(secret.put("v"), secret.write(true, 1, "j"), secret.change("delete", 1),
-        secret.change("undelete", 1), secret.change("destroy", 1)).map(Answer::status)).containsOnly(sealed);
+        secret.change("undelete", 1), secret.change("destroy", 1)).map(Response::status)).containsOnly(sealed);
     assertThat(secret.client.get("/v1/watch?path=" + secret.path + ALL_KINDS + "&from=" + written).status())
         .isEqualTo(503);
 

@@ -6,7 +6,7 @@ import io.spike.api.AsOf;
 import io.spike.api.Consistency;
 import io.spike.api.Position;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
@@ -51,13 +51,13 @@ class SecretEditRoutesIT {
   }
 
   private String ok(String target, String body) throws Exception {
-    Answer response = pilot.post(target, body.replace('\'', '"'));
+    Response response = pilot.post(target, body.replace('\'', '"'));
     assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
     return response.body().replace('"', '\'');
   }
 
   private void refused(String target, String body, int status, String message) throws Exception {
-    Answer response = pilot.post(target, body.replace('\'', '"'));
+    Response response = pilot.post(target, body.replace('\'', '"'));
     assertThat(response.status()).isEqualTo(status);
     assertThat(response.header("X-Spike-Message")).isEqualTo(message);
   }
@@ -92,7 +92,7 @@ class SecretEditRoutesIT {
   void retriedPatchTakesEffectOnce() throws Exception {
     ok(WRITE, "{'path':'patch/again','values':{'a':'1'}}");
     for (int i = 0; i < 3; i++) {
-      Answer response = pilot.post(WRITE, "{\"path\":\"patch/again\",\"patch\":true,\"values\":{\"b\":\"2\"}}",
+      Response response = pilot.post(WRITE, "{\"path\":\"patch/again\",\"patch\":true,\"values\":{\"b\":\"2\"}}",
           "X-Spike-Request-Id: the-same-patch");
       assertThat(response.body()).startsWith("{\"version\":2,");
     }
@@ -125,7 +125,7 @@ class SecretEditRoutesIT {
     ok(METADATA, "{'path':'retry/elsewhere','maxVersions':4}");
     assertThat(pilot.post(METADATA, elsewhere, "X-Spike-Request-Id: x").status()).isEqualTo(409);
 
-    Answer different = pilot.post(WRITE, "{\"path\":\"retry/patch\",\"patch\":true,\"values\":{\"b\":\"3\"}}",
+    Response different = pilot.post(WRITE, "{\"path\":\"retry/patch\",\"patch\":true,\"values\":{\"b\":\"3\"}}",
         "X-Spike-Request-Id: retry-patch");
     assertThat(different.status()).isEqualTo(409);
   }
@@ -134,10 +134,10 @@ class SecretEditRoutesIT {
   private String retriedAfter(String target, String body, String name, String otherTarget, String otherBody)
       throws Exception {
     ok(WRITE, "{'path':'retry/" + name + "','values':{'a':'1'}}");
-    Callable<Answer> request = () -> pilot.post(target, body.replace('\'', '"'), "X-Spike-Request-Id: retry-" + name);
+    Callable<Response> request = () -> pilot.post(target, body.replace('\'', '"'), "X-Spike-Request-Id: retry-" + name);
     assertThat(request.call().status()).isEqualTo(200);
     ok(otherTarget, otherBody.formatted(name));
-    Answer retry = request.call();
+    Response retry = request.call();
     assertThat(retry.status()).as(name + ": " + retry.header("X-Spike-Message")).isEqualTo(200);
     return retry.body().replace('"', '\'');
   }
@@ -148,7 +148,7 @@ class SecretEditRoutesIT {
     ok(WRITE, "{'path':'cas/a','cas':1,'values':{'v':'2'}}");
     for (String body : List.of("{'path':'cas/a','cas':1,'values':{'v':'lost'}}",
         "{'path':'cas/a','cas':1,'patch':true,'values':{'v':'lost'}}", "{'path':'cas/a','cas':0,'values':{}}")) {
-      Answer response = pilot.post(WRITE, body.replace('\'', '"'));
+      Response response = pilot.post(WRITE, body.replace('\'', '"'));
       assertThat(response.status()).isEqualTo(409);
       assertThat(response.header("X-Spike-Current-Version")).isEqualTo("2");
     }
@@ -163,7 +163,7 @@ class SecretEditRoutesIT {
         .isEqualTo("{'version':2,'lostKeys':['a'],'neighbours':[]}");
     assertThat(ok(WRITE, "{'path':'/lost/a/','values':{}}"))
         .startsWith("{'version':1,'lostKeys':[],'neighbours':['lost/a']");
-    Answer response = pilot.post(GET, "{\"path\":\"lost/a/\"}");
+    Response response = pilot.post(GET, "{\"path\":\"lost/a/\"}");
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.header("X-Spike-Neighbour")).isEqualTo("lost%2Fa");
   }
@@ -211,7 +211,7 @@ class SecretEditRoutesIT {
     RawHttps app = cluster.client(cluster.leader(), APP);
     assertThat(app.post(NAMES, "{\"deep\":true}").body())
         .isEqualTo("{\"names\":[{\"path\":\"seen/a\"}],\"next\":\"\"}");
-    assertThat(cluster.client(0, TestCluster.STRANGER).post(NAMES, "{\"deep\":true}").body())
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(NAMES, "{\"deep\":true}").body())
         .isEqualTo("{\"names\":[],\"next\":\"\"}");
   }
 
@@ -223,7 +223,7 @@ class SecretEditRoutesIT {
     SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1, 1);
     Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing, node.store().tenants()::number);
-    Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.STRANGER)), Operation.SECRET_NAMES,
+    Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.OUTSIDER)), Operation.SECRET_NAMES,
         ReservedPaths.SECRETS);
     String after = "";
     int pages = 0;
@@ -288,7 +288,7 @@ class SecretEditRoutesIT {
     ok(WRITE, "{'path':'cas/d','values':{'k':'1'}}");
     ok(WRITE, "{'path':'cas/d','values':{'k':'2'}}");
     for (String target : List.of(DELETE, UNDELETE, DESTROY)) {
-      Answer response = pilot.post(target, "{\"path\":\"cas/d\",\"cas\":1}");
+      Response response = pilot.post(target, "{\"path\":\"cas/d\",\"cas\":1}");
       assertThat(response.status()).isEqualTo(409);
       assertThat(response.header("X-Spike-Current-Version")).isEqualTo("2");
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.Limits;
 import io.spike.api.Routes;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,12 +27,12 @@ class SecretJsonRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private Answer post(String target, String body, String... headers) throws Exception {
+  private Response post(String target, String body, String... headers) throws Exception {
     return pilot.post(target, body.replace('\'', '"'), headers);
   }
 
   private String ok(String target, String body, String... headers) throws Exception {
-    Answer response = post(target, body, headers);
+    Response response = post(target, body, headers);
     assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
     return response.body().replace('"', '\'');
   }

@@ -3,7 +3,7 @@ package io.spike.nexus;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,7 +29,7 @@ class SecretRoutesIT {
     leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
   }
 
-  private static void assertResponse(Answer response, int status, String body) {
+  private static void assertResponse(Response response, int status, String body) {
     assertThat(response.body()).isEqualTo(body);
     assertThat(response.status()).isEqualTo(status);
   }
@@ -38,7 +38,7 @@ class SecretRoutesIT {
     assertResponse(follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}"), 200, "{}");
   }
 
-  private Answer get(String path, long version) throws Exception {
+  private Response get(String path, long version) throws Exception {
     return follower.post(GET, "{\"path\":\"" + path + "\",\"version\":" + version + "}");
   }
 
@@ -55,7 +55,7 @@ class SecretRoutesIT {
   @Test
   void responsesCarrySpikeAndExtensionHeaders(TestCluster cluster) throws Exception {
     int node = cluster.follower();
-    Answer response = follower.post(PUT, "{\"path\":\"headers\",\"values\":{}}", "X-Spike-Request-Id: my id/1");
+    Response response = follower.post(PUT, "{\"path\":\"headers\",\"values\":{}}", "X-Spike-Request-Id: my id/1");
 
     assertThat(response.header("Content-Type")).isEqualTo("application/json");
     assertThat(response.header("Cache-Control")).isEqualTo("no-store, no-cache, must-revalidate, private");
@@ -132,7 +132,7 @@ class SecretRoutesIT {
     put("meta", "two");
     follower.post(DELETE, "{\"path\":\"meta\",\"versions\":[1]}");
 
-    Answer response = follower.post(METADATA, "{\"path\":\"meta\",\"version\":2}");
+    Response response = follower.post(METADATA, "{\"path\":\"meta\",\"version\":2}");
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.body().replaceAll(TIME, "T")).isEqualTo(
         "{\"versions\":{\"1\":{\"createdTime\":T,\"version\":1,\"deletedTime\":T},"
@@ -155,26 +155,26 @@ class SecretRoutesIT {
 
   @Test
   void invalidFieldIsNamedInError() throws Exception {
-    Answer path = follower.post(PUT, "{\"path\":\"a\\tb\",\"values\":{}}");
+    Response path = follower.post(PUT, "{\"path\":\"a\\tb\",\"values\":{}}");
     assertResponse(path, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(path.header("X-Spike-Message")).startsWith("path ");
 
-    Answer name = follower.post(PUT, "{\"path\":\"a\",\"values\":{\"k\\tk\":\"\"}}");
+    Response name = follower.post(PUT, "{\"path\":\"a\",\"values\":{\"k\\tk\":\"\"}}");
     assertResponse(name, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(name.header("X-Spike-Message")).startsWith("key name ");
 
-    Answer id = follower.post(PUT, "{\"path\":\"a\"}", "X-Spike-Request-Id: " + "i".repeat(129));
+    Response id = follower.post(PUT, "{\"path\":\"a\"}", "X-Spike-Request-Id: " + "i".repeat(129));
     assertResponse(id, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(id.header("X-Spike-Message")).startsWith("request ID ");
   }
 
   @Test
   void oversizedRequestErrorNamesLimit() throws Exception {
-    Answer value = follower.post(PUT, "{\"path\":\"big\",\"values\":{\"k\":\"" + "v".repeat(1 << 20) + "\"}}");
+    Response value = follower.post(PUT, "{\"path\":\"big\",\"values\":{\"k\":\"" + "v".repeat(1 << 20) + "\"}}");
     assertResponse(value, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(value.header("X-Spike-Message")).contains("1048576");
 
-    Answer body = follower.post(PUT, "{\"path\":\"big\",\"x\":\"" + "v".repeat(2 << 20) + "\"}");
+    Response body = follower.post(PUT, "{\"path\":\"big\",\"x\":\"" + "v".repeat(2 << 20) + "\"}");
     assertResponse(body, 400, "{\"err\":\"api_bad_request\"}");
     assertThat(body.header("X-Spike-Message")).contains("2097152");
 
@@ -218,7 +218,7 @@ class SecretRoutesIT {
         .matches("[ -~]+");
   }
 
-  private static String message(Answer response) {
+  private static String message(Response response) {
     assertResponse(response, 400, "{\"err\":\"api_bad_request\"}");
     return response.header("X-Spike-Message");
   }
@@ -234,8 +234,8 @@ class SecretRoutesIT {
   @Test
   void retryThroughAnotherNodeTakesEffectOnce() throws Exception {
     String body = "{\"path\":\"once\",\"values\":{\"v\":\"one\"}}";
-    Answer first = follower.post(PUT, body, "X-Spike-Request-Id: once-1");
-    Answer again = leader.post(PUT, body, "X-Spike-Request-Id: once-1");
+    Response first = follower.post(PUT, body, "X-Spike-Request-Id: once-1");
+    Response again = leader.post(PUT, body, "X-Spike-Request-Id: once-1");
 
     assertResponse(first, 200, "{}");
     assertResponse(again, 200, "{}");
@@ -246,7 +246,7 @@ class SecretRoutesIT {
   @Test
   void reusedRequestIdReturns409() throws Exception {
     follower.post(PUT, "{\"path\":\"reused\",\"values\":{\"v\":\"one\"}}", "X-Spike-Request-Id: reused-1");
-    Answer other = leader.post(PUT, "{\"path\":\"reused\",\"values\":{\"v\":\"two\"}}",
+    Response other = leader.post(PUT, "{\"path\":\"reused\",\"values\":{\"v\":\"two\"}}",
         "X-Spike-Request-Id: reused-1");
 
     assertResponse(other, 409, "{\"err\":\"entity_exists\"}");
@@ -277,7 +277,7 @@ class SecretRoutesIT {
   void malformedTenantPathsAreRejected() throws Exception {
     for (String path : new String[]{"tenants", "tenants/acme", "tenants/acme/", "Tenants/acme/x", "/tenants/acme/x",
         "tenants/Acme/x", "tenants//x"}) {
-      Answer response = follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{}}");
+      Response response = follower.post(PUT, "{\"path\":\"" + path + "\",\"values\":{}}");
       assertResponse(response, 400, "{\"err\":\"api_bad_request\"}");
       assertThat(response.header("X-Spike-Message")).contains("tenants/<name>/<path>");
     }

@@ -2,7 +2,7 @@ package io.spike.nexus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -17,13 +17,13 @@ final class Tally {
 
   @FunctionalInterface
   interface Request {
-    Answer send() throws IOException;
+    Response send() throws IOException;
   }
 
-  void count(Request request, Predicate<Answer> isExpected) {
+  void count(Request request, Predicate<Response> isExpected) {
     requests.incrementAndGet();
     try {
-      Answer response = request.send();
+      Response response = request.send();
       if (!isExpected.test(response)) {
         failures.add(response.toString());
       }

@@ -22,7 +22,7 @@ class TenantCreationIT {
       assertThat(pilot.post("/v1/store/secrets", "{\"path\":\"tenants/pepsi/db\",\"values\":{}}").status())
           .isEqualTo(404);
       for (String route : new String[]{"data", "metadata"}) {
-        RawHttps.Answer vaultResponse = pilot.text("POST", "/v1/pepsi/secret/" + route + "/db",
+        RawHttps.Response vaultResponse = pilot.text("POST", "/v1/pepsi/secret/" + route + "/db",
             route.equals("data") ? "{\"data\":{}}" : "{\"max_versions\":1}");
         assertThat(vaultResponse.status()).isEqualTo(404);
         assertThat(vaultResponse.body()).isEqualTo("{\"errors\":[\"namespace not found\"]}");
@@ -32,7 +32,7 @@ class TenantCreationIT {
               + "\"pathPattern\":\"^spike/system/cipher/exec$\",\"permissions\":[\"execute\"]}")
           .status()).isEqualTo(200);
       RawHttps pepsi = cluster.client(0, "spiffe://spike.ist/tenant/pepsi/workload/app");
-      RawHttps.Answer response = pepsi.octets("/v1/cipher/encrypt", "spike".getBytes(UTF_8));
+      RawHttps.Response response = pepsi.octets("/v1/cipher/encrypt", "spike".getBytes(UTF_8));
       assertThat(response.status()).isEqualTo(404);
       assertThat(response.header("X-Spike-Message")).isEqualTo("there is no such tenant");
     }

@@ -43,7 +43,7 @@ class TenantErasureIT {
   @TempDir
   private Path directory = Path.of("");
 
-  private static TenantDetails tenant(RawHttps.Answer response) throws Exception {
+  private static TenantDetails tenant(RawHttps.Response response) throws Exception {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return TenantCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).tenants().getFirst();
   }
@@ -111,7 +111,7 @@ class TenantErasureIT {
       assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/kept/a\"}").body()).contains("\"v\":\"1\"");
       long certificate = tenant(pilot.post(TENANTS + "?action=get", "{\"name\":\"gone\"}")).certificate();
       for (long sequence = 1; sequence <= certificate; sequence++) {
-        RawHttps.Answer proof = pilot.post("/v1/audit/prove", "{\"sequence\":" + sequence + "}");
+        RawHttps.Response proof = pilot.post("/v1/audit/prove", "{\"sequence\":" + sequence + "}");
         assertThat(proof.status()).as("entry %s", sequence).isEqualTo(200);
         AuditBundle bundle = AuditCodecs.BUNDLE.decode(proof.body().getBytes(UTF_8));
         SignedCheckpoint head = SignedCheckpoint.parse(bundle.checkpoint()).orElseThrow();

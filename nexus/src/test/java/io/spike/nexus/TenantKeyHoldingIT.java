@@ -13,7 +13,7 @@ import io.spike.api.wire.TenantCodecs;
 import io.spike.keeper.Shamir;
 import io.spike.keeper.Shard;
 import io.spike.keeper.ShareSet;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SecretBytes;
 import io.spike.store.tenant.Tenant;
@@ -59,22 +59,22 @@ class TenantKeyHoldingIT {
     return all;
   }
 
-  private static Answer send(RawHttps client, String action, int threshold, SortedMap<Integer, byte[]> shards)
+  private static Response send(RawHttps client, String action, int threshold, SortedMap<Integer, byte[]> shards)
       throws IOException {
     return client.post(KEY + action,
         new String(TenantCodecs.KEY_REQUEST.encode(new TenantKeyRequest("held", threshold, shards)), UTF_8));
   }
 
   private static RestoreAnswer submitShard(RawHttps client, SortedMap<Integer, byte[]> shards, int index) throws Exception {
-    Answer response = send(client, "?action=shard", 0, new TreeMap<>(Map.of(index, shards.get(index))));
+    Response response = send(client, "?action=shard", 0, new TreeMap<>(Map.of(index, shards.get(index))));
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return OperatorCodecs.RESTORE_ANSWER.decode(response.body().getBytes(UTF_8));
   }
 
   /** Retries on 503, as clients do: a node may be reopening the tenant with its other key. */
-  private static Answer returnKey(RawHttps client) {
+  private static Response returnKey(RawHttps client) {
     try {
-      Answer response = send(client, "?action=return", 0, new TreeMap<>());
+      Response response = send(client, "?action=return", 0, new TreeMap<>());
       for (int again = 0; response.status() == 503 && again < MAX_RETRIES; again++) {
         response = send(client, "?action=return", 0, new TreeMap<>());
       }
@@ -92,7 +92,7 @@ class TenantKeyHoldingIT {
     }
   }
 
-  private static void ok(Answer response) {
+  private static void ok(Response response) {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
   }
 
@@ -138,7 +138,7 @@ class TenantKeyHoldingIT {
       put(operator, "tenants/held/db");
       put(operator, "tenants/other/db");
       assertRejectsInvalidKeyRequests(cluster, shards);
-      Answer held = send(own, "", 2, shards);
+      Response held = send(own, "", 2, shards);
       ok(held);
       TenantDetails details = TenantCodecs.ANSWER.decode(held.body().getBytes(UTF_8)).tenants().getFirst();
       assertThat(details.threshold()).isEqualTo(2);
@@ -147,7 +147,7 @@ class TenantKeyHoldingIT {
       put(own, "tenants/held/later");
 
       cluster.stop(2);
-      cluster.startAgain(2);
+      cluster.restart(2);
       awaitKeyEverywhere(cluster);
       ok(cluster.client(2, TENANT_PILOT).post(GET, "{\"path\":\"tenants/held/db\"}"));
 
@@ -155,12 +155,12 @@ class TenantKeyHoldingIT {
         cluster.stop(i);
       }
       for (int i = 0; i < 3; i++) {
-        cluster.startAgain(i);
+        cluster.restart(i);
       }
       cluster.awaitServing();
       awaitStatus(cluster, "the tenant is sealed", 423);
       ok(operator.post(GET, "{\"path\":\"tenants/other/db\"}"));
-      Answer refused = operator.post("/v1/tenants?action=unseal", "{\"name\":\"held\"}");
+      Response refused = operator.post("/v1/tenants?action=unseal", "{\"name\":\"held\"}");
       assertThat(refused.status()).isEqualTo(423);
       assertThat(refused.header("X-Spike-Message")).contains("2 shards from its key holders");
 
@@ -180,7 +180,7 @@ class TenantKeyHoldingIT {
 
       TestCluster.await("the leader also rotates the cipher key",
           () -> log(operator, "CipherKeyRotated").contains("\"spiffe://spike.ist/spike/nexus"));
-      List<CompletableFuture<Answer>> returns = IntStream.range(0, 6).mapToObj(i -> CompletableFuture
+      List<CompletableFuture<Response>> returns = IntStream.range(0, 6).mapToObj(i -> CompletableFuture
           .supplyAsync(() -> returnKey(cluster.client(i % 3, TENANT_PILOT)), Thread.ofVirtual()::start)).toList();
       returns.forEach(response -> ok(response.join()));
       assertThat(cluster.node(cluster.leader()).store().state().tenants().values()).noneMatch(
@@ -193,12 +193,12 @@ class TenantKeyHoldingIT {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps own = cluster.client(0, TENANT_PILOT);
       put(cluster.client(0, TestCluster.SUPERUSER), "tenants/held/db");
-      ok(own.post("/v1/acl/policy", "{\"name\":\"app\",\"spiffeidPattern\":\"^" + TestCluster.STRANGER
+      ok(own.post("/v1/acl/policy", "{\"name\":\"app\",\"spiffeidPattern\":\"^" + TestCluster.OUTSIDER
           + "$\",\"pathPattern\":\"^db$\",\"permissions\":[\"read\",\"list\"]}"));
       ok(send(own, "", 2, shareSet(2, 3)));
       awaitKeyEverywhere(cluster);
 
-      RawHttps workload = cluster.client(2, TestCluster.STRANGER);
+      RawHttps workload = cluster.client(2, TestCluster.OUTSIDER);
       cluster.node(2).store().unsealing().seal();
       Set<String> responses = new TreeSet<>();
       TestCluster.await("the node has all keys again", () -> {
@@ -220,7 +220,7 @@ class TenantKeyHoldingIT {
   void auditReturns503WhileHeldKeyMayBeOnStoppedNode() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps operator = cluster.client(0, TestCluster.SUPERUSER);
-      Answer written = operator.post(SECRETS, "{\"path\":\"tenants/held/team/db\",\"values\":{}}");
+      Response written = operator.post(SECRETS, "{\"path\":\"tenants/held/team/db\",\"values\":{}}");
       ok(written);
       String entry = written.header("X-Spike-Position").substring("1.".length());
       ok(send(cluster.client(0, TENANT_PILOT), "", 2, shareSet(2, 3)));
@@ -228,8 +228,8 @@ class TenantKeyHoldingIT {
       for (int i = 0; i < 3; i++) {
         cluster.stop(i);
       }
-      cluster.startAgain(0);
-      cluster.startAgain(1);
+      cluster.restart(0);
+      cluster.restart(1);
       cluster.awaitServing();
 
       String one = "{\"sequence\":" + entry + "}";
@@ -240,7 +240,7 @@ class TenantKeyHoldingIT {
       assertThat(cluster.client(0, TENANT_PILOT + "/team").post("/v1/audit/prove", one).status()).isEqualTo(503);
       assertThat(operator.post("/v1/audit/span", "{\"first\":" + entry + ",\"last\":" + entry + "}").status())
           .isEqualTo(503);
-      Answer proven = operator.post("/v1/audit/prove", one);
+      Response proven = operator.post("/v1/audit/prove", one);
       ok(proven);
       assertThat(AuditCodecs.BUNDLE.decode(proven.body().getBytes(UTF_8)).parts()).isEmpty();
       ok(operator.post("/v1/audit/log", "{\"from\":" + entry + ",\"to\":" + entry + "}"));
@@ -251,7 +251,7 @@ class TenantKeyHoldingIT {
     assertThat(send(cluster.client(0, TestCluster.SUPERUSER), "", 2, shards).header("X-Spike-Message"))
         .isEqualTo(
             "only the tenant's pilot can change who holds its key, because whoever generates the key sees all its shards");
-    for (String id : List.of(TestCluster.STRANGER, TENANT_PILOT + "-not", TENANT_PILOT + "/role/auditor", TENANT_PILOT + "/part")) {
+    for (String id : List.of(TestCluster.OUTSIDER, TENANT_PILOT + "-not", TENANT_PILOT + "/role/auditor", TENANT_PILOT + "/part")) {
       for (String action : List.of("", "?action=return", "?action=shard")) {
         SortedMap<Integer, byte[]> sent = action.isEmpty() ? shards : new TreeMap<>(Map.of(1, shards.get(1)));
         assertThat(send(cluster.client(0, id), action, 2, sent).status()).as(id).isEqualTo(401);

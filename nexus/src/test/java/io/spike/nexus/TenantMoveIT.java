@@ -19,7 +19,7 @@ import io.spike.api.wire.AuditUseCodecs;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.api.wire.TenantMoveCodecs;
 import io.spike.keeper.Shamir;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.policy.PolicyDraft;
 import io.spike.nexus.secret.RequestDigest;
@@ -76,8 +76,8 @@ class TenantMoveIT {
     targetCluster.close();
   }
 
-  private static Answer post(RawHttps client, String route, String body) throws Exception {
-    Answer response = client.post(route, body);
+  private static Response post(RawHttps client, String route, String body) throws Exception {
+    Response response = client.post(route, body);
     assertThat(response.status()).as(route + response.body() + response.header("X-Spike-Message")).isEqualTo(200);
     return response;
   }
@@ -206,7 +206,7 @@ class TenantMoveIT {
     MetadataFields newer = MetadataFields.decode(unknown);
     NexusNode node = source.node(source.leader());
     KvCaller caller = new KvCaller(source, node, node.raft()::submit, () -> {});
-    caller.secrets().updateMetadata(caller.call(Operation.SECRET_TERMS, path), TenantPath.parse(path),
+    caller.secrets().updateMetadata(caller.call(Operation.SECRET_METADATA_UPDATE, path), TenantPath.parse(path),
         VersionSelection.NEWEST, _ -> newer, new RequestDigest());
     VaultCalls.call(from, 204, "POST", "secret/metadata/db", "{\"max_versions\":3}", "X-Vault-Namespace: newer");
 
@@ -318,7 +318,7 @@ class TenantMoveIT {
     try (TestCluster destination = TestCluster.ready(own, 1)) {
       RawHttps to = destination.client(0, TestCluster.SUPERUSER);
       post(to, "/v1/tenants", "{\"name\":\"old\"}");
-      destination.passes(Duration.ofDays(2));
+      destination.advanceClock(Duration.ofDays(2));
       post(to, "/v1/tenants", "{\"name\":\"advances-log-time\"}");
       assertThat(losses(importChunks(to, export(from, "old", line(to, "/v1/tenants/import-key")), "", false)))
           .containsExactly("audit retention");
@@ -366,7 +366,7 @@ class TenantMoveIT {
     export(source.client(0, pilot), "leaked", line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all access records are in the log", () -> source.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> source.node(each).journalBacklog().bytes() == 0);
     }
     put(admin, "tenants/leaked/later", "1");
 
@@ -389,7 +389,7 @@ class TenantMoveIT {
     export(admin, "owed", line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
-      TestCluster.await("all access records are in the log", () -> source.node(each).unrecorded().bytes() == 0);
+      TestCluster.await("all access records are in the log", () -> source.node(each).journalBacklog().bytes() == 0);
     }
     assertThat(uses(admin, "{}")).extracting(SecretUse::path).doesNotContain("tenants/owed/a");
     post(admin, "/v1/tenants?action=close", "{\"name\":\"owed\"}");
@@ -466,11 +466,11 @@ class TenantMoveIT {
     String recipient = line(to, "/v1/tenants/import-key");
     byte[] chunk = export(source.client(0, SCOPED + "sealed-up"), "sealed-up", recipient).getFirst();
     assertThat(new String(chunk, UTF_8)).doesNotContain("sealed-up", "hidden");
-    Answer foreign = from.post("/v1/tenants/import", request(chunk, "", false));
+    Response foreign = from.post("/v1/tenants/import", request(chunk, "", false));
     assertThat(foreign.status()).isEqualTo(400);
     assertThat(foreign.header("X-Spike-Message"))
         .startsWith("the export chunk is corrupt or was encrypted for another cluster");
-    Answer startTarget = to.post("/v1/tenants/import", request(chunk, line(to, "/v1/audit/key"), false));
+    Response startTarget = to.post("/v1/tenants/import", request(chunk, line(to, "/v1/audit/key"), false));
     assertThat(startTarget.status()).isEqualTo(409);
     assertThat(startTarget.header("X-Spike-Message"))
         .isEqualTo("the export chunk is signed by a different log key than expected: " + line(from, "/v1/audit/key"));
@@ -478,7 +478,7 @@ class TenantMoveIT {
     assertThat(to.post("/v1/tenants/import", request(chunk, "", false)).status()).isEqualTo(400);
 
     String exportRequest = "{\"name\":\"sealed-up\",\"taker\":\"" + recipient + "\"}";
-    for (String id : List.of(TestCluster.STRANGER, SCOPED + "other", SCOPED + "sealed-up/part",
+    for (String id : List.of(TestCluster.OUTSIDER, SCOPED + "other", SCOPED + "sealed-up/part",
         SCOPED + "sealed-up/role/auditor")) {
       assertThat(source.client(0, id).post("/v1/tenants/export", exportRequest).status()).as(id).isEqualTo(401);
     }
@@ -495,7 +495,7 @@ class TenantMoveIT {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");
-    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.STRANGER + "$", "^.*$", List.of("read"));
+    PolicyDraft everything = new PolicyDraft("planted", "^" + TestCluster.OUTSIDER + "$", "^.*$", List.of("read"));
     byte[] withPolicy = crafted(source, "back-door", List.of(new MovedPolicy("planted", everything.text("back-door"))),
         TenantSettings.NONE);
     byte[] withGrant = crafted(source, "side-door", List.of(), new TenantSettings(
@@ -503,16 +503,16 @@ class TenantMoveIT {
 
     assertThat(importChunks(to, List.of(withPolicy, withGrant), "", false).toString()).contains("cannot add policies",
         "an import cannot set it");
-    assertThat(get(targetCluster.client(0, TestCluster.STRANGER), "tenants/back-door/db", 0)).contains("access_unauthorized");
+    assertThat(get(targetCluster.client(0, TestCluster.OUTSIDER), "tenants/back-door/db", 0)).contains("access_unauthorized");
     assertThat(get(to, "tenants/side-door/db", 0)).contains("access_unauthorized");
   }
 
   /** A chunk that the operator of another cluster could forge. */
   private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
-    TenantChunks chunks = source.shown().tenantChunks();
+    TenantChunks chunks = source.leaderStore().tenantChunks();
     try (TenantChunk chunk = new TenantChunk(chunks.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
         TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {
-      return chunks.encrypt(chunk, targetCluster.shown().tenantChunks().importKey());
+      return chunks.encrypt(chunk, targetCluster.leaderStore().tenantChunks().importKey());
     }
   }
 

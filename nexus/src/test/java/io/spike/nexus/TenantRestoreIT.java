@@ -8,7 +8,7 @@ import io.spike.api.TenantRestoreAnswer;
 import io.spike.api.TenantRestoreAnswer.Becomes;
 import io.spike.api.TenantRestoreAnswer.Change;
 import io.spike.api.wire.TenantRestoreCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class TenantRestoreIT {
 
   /** Returns the position of the write. */
   private String put(String path, String value) throws Exception {
-    Answer response = pilot.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
+    Response response = pilot.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
     assertThat(response.status()).as(response.body()).isEqualTo(200);
     return response.header("X-Spike-Position");
   }
@@ -49,7 +49,7 @@ class TenantRestoreIT {
   }
 
   private static TenantRestoreAnswer restore(RawHttps client, String request) throws Exception {
-    Answer response = client.post(RESTORE, request);
+    Response response = client.post(RESTORE, request);
     assertThat(response.status()).as(response.body() + response.header("X-Spike-Message")).isEqualTo(200);
     return TenantRestoreCodecs.ANSWER.decode(response.body().getBytes(UTF_8));
   }
@@ -119,7 +119,7 @@ class TenantRestoreIT {
     assertThat(pilot.post(RESTORE, request("tenants/own/", then, "")).status()).isEqualTo(401);
     assertThat(restore(cluster.client(0, SCOPED + "own"), request("tenants/own/", then, "")).changes())
         .extracting(Change::path).containsExactly("tenants/own/other/a");
-    Answer wrong = pilot.post(RESTORE, request("tenants/", then, ""));
+    Response wrong = pilot.post(RESTORE, request("tenants/", then, ""));
     assertThat(wrong.status()).isEqualTo(400);
     assertThat(team.post(RESTORE, request("tenants/own/team/", "yesterday", "")).header("X-Spike-Message"))
         .startsWith("to: position 'yesterday'");

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.log.Writer;
 import io.spike.nexus.seal.TenantRotations;
 import io.spike.store.EventStore;
@@ -63,9 +63,9 @@ class TenantRotationIT {
           tally.count(() -> sendGet(cluster, next, "tenants/pepsi/w"), response -> response.body().equals(expected));
         }
       });
-      Answer started = rotate(cluster, "pepsi");
+      Response started = rotate(cluster, "pepsi");
       assertThat(started.body()).startsWith("{\"epoch\":2,\"rotation\":\"existing data is being re-encrypted");
-      Answer again = rotate(cluster, "pepsi");
+      Response again = rotate(cluster, "pepsi");
       assertThat(again.status()).as(again.toString()).isEqualTo(409);
       assertThat(again.header("X-Spike-Message")).contains("is still being re-encrypted", "epoch 2");
       TestCluster.await("re-encryption has started", () -> tenant(cluster, 0).reencrypted() > 0);
@@ -153,12 +153,12 @@ class TenantRotationIT {
   @Test
   void rotationChecksRequestAndCoversSystemTenant() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
-      assertThat(cluster.client(0, TestCluster.STRANGER).post(ROTATE, "{\"key\":\"tenant\"}").status()).isEqualTo(401);
+      assertThat(cluster.client(0, TestCluster.OUTSIDER).post(ROTATE, "{\"key\":\"tenant\"}").status()).isEqualTo(401);
       assertThat(rotate(cluster, "nobody").status()).isEqualTo(404);
       assertThat(rotate(cluster, "No").status()).isEqualTo(400);
       AuditCaller admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
       TestCluster.await("the newest feature level",
-          () -> cluster.shown().state().initialized().featureLevel() == FeatureLevel.NEWEST);
+          () -> cluster.leaderStore().state().initialized().featureLevel() == FeatureLevel.NEWEST);
       admin.ok("/v1/secrets/mounts", "{'path':'kv','folder':'kv'}");
       assertThat(rotate(cluster, "").body()).startsWith("{\"epoch\":2,");
       TestCluster.await("the system tenant is re-encrypted", () -> {
@@ -194,16 +194,16 @@ class TenantRotationIT {
     }
   }
 
-  private static Answer rotate(TestCluster cluster, String tenant) throws IOException {
+  private static Response rotate(TestCluster cluster, String tenant) throws IOException {
     return cluster.client(0, TestCluster.SUPERUSER).post(ROTATE, "{\"key\":\"tenant\",\"tenant\":\"" + tenant + "\"}");
   }
 
   private static void put(TestCluster cluster, int node, String path, String value) throws IOException {
-    Answer response = sendPut(cluster, node, path, value);
+    Response response = sendPut(cluster, node, path, value);
     assertThat(response.status()).as(response.toString()).isEqualTo(200);
   }
 
-  private static Answer sendPut(TestCluster cluster, int node, String path, String value) throws IOException {
+  private static Response sendPut(TestCluster cluster, int node, String path, String value) throws IOException {
     return cluster.client(node, TestCluster.SUPERUSER).post(SECRETS,
         "{\"path\":\"" + path + "\",\"values\":{\"v\":\"" + value + "\"}}");
   }
@@ -212,7 +212,7 @@ class TenantRotationIT {
     return sendGet(cluster, node, path).body();
   }
 
-  private static Answer sendGet(TestCluster cluster, int node, String path) throws IOException {
+  private static Response sendGet(TestCluster cluster, int node, String path) throws IOException {
     return cluster.client(node, TestCluster.SUPERUSER).post(SECRETS + "?action=get", "{\"path\":\"" + path + "\"}");
   }
 }

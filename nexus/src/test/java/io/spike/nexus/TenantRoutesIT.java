@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.spike.api.Routes;
 import io.spike.api.TenantDetails;
 import io.spike.api.wire.TenantCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SealedException;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ class TenantRoutesIT {
     pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
   }
 
-  private static List<TenantDetails> tenants(Answer response) throws Exception {
+  private static List<TenantDetails> tenants(Response response) throws Exception {
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return TenantCodecs.ANSWER.decode(response.body().getBytes(UTF_8)).tenants();
   }
@@ -46,7 +46,7 @@ class TenantRoutesIT {
     return tenants(pilot.post(TENANTS + action, body)).getFirst();
   }
 
-  private static Answer put(RawHttps client, String path) throws Exception {
+  private static Response put(RawHttps client, String path) throws Exception {
     return client.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"a\":\"b\"}}");
   }
 
@@ -72,11 +72,11 @@ class TenantRoutesIT {
     assertThat(pilot.post(TENANTS, "{\"name\":\"made\"}").status()).isEqualTo(409);
     assertThat(pilot.post(TENANTS + "?action=get", "{\"name\":\"never-made\"}").status()).isEqualTo(404);
     assertThat(pilot.post(TENANTS, "{\"name\":\"Made\"}").status()).isEqualTo(400);
-    Answer unknown = pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"widgets\":3}}");
+    Response unknown = pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"widgets\":3}}");
     assertThat(unknown.status()).isEqualTo(400);
     assertThat(unknown.header("X-Spike-Message")).contains("unknown limit 'widgets': expected one of secrets,");
     assertThat(pilot.post(TENANTS, "{\"name\":\"x\",\"limits\":{\"secrets\":-1}}").status()).isEqualTo(400);
-    assertThat(cluster.client(0, TestCluster.STRANGER).post(TENANTS, "{\"name\":\"x\"}").status()).isEqualTo(401);
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(TENANTS, "{\"name\":\"x\"}").status()).isEqualTo(401);
   }
 
   @Test
@@ -97,7 +97,7 @@ class TenantRoutesIT {
   void writeOverLimitReportsLimitAndUsage() throws Exception {
     tenantAction("", "{\"name\":\"limited\",\"limits\":{\"secrets\":1}}");
     assertThat(put(pilot, "tenants/limited/a").status()).isEqualTo(200);
-    Answer refused = put(pilot, "tenants/limited/b");
+    Response refused = put(pilot, "tenants/limited/b");
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.body()).contains("tenant_limit_reached");
     assertThat(refused.header("X-Spike-Message"))
@@ -111,7 +111,7 @@ class TenantRoutesIT {
   @Test
   void rateLimitReturns429WithRetryAfter() throws Exception {
     tenantAction("", "{\"name\":\"quick\",\"limits\":{\"requests\":1}}");
-    Answer response = put(pilot, "tenants/quick/a");
+    Response response = put(pilot, "tenants/quick/a");
     for (int i = 0; i < 50 && response.status() == 200; i++) {
       response = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/quick/a\"}");
     }
@@ -125,14 +125,14 @@ class TenantRoutesIT {
     tenantAction("", "{\"name\":\"listed\",\"limits\":{\"requests\":1}}");
     for (String list : List.of("{\"prefix\":\"tenants/listed/\"}",
         "{\"prefix\":\"tenants/listed/db\",\"deep\":true}")) {
-      Answer response = pilot.post(NAMES, list);
+      Response response = pilot.post(NAMES, list);
       for (int i = 0; i < 50 && response.status() == 200; i++) {
         response = pilot.post(NAMES, list);
       }
       assertThat(response.status()).isEqualTo(429);
       assertThat(response.body()).contains("tenant_rate_reached");
     }
-    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.STRANGER);
+    RawHttps outsider = cluster.client(cluster.follower(), TestCluster.OUTSIDER);
     for (int i = 0; i < 5; i++) {
       assertThat(outsider.post(NAMES, "{\"prefix\":\"tenants/listed/\"}").status())
           .as("the limit is hidden from outsiders").isEqualTo(200);
@@ -153,12 +153,12 @@ class TenantRoutesIT {
     }
     tenantAction("?action=suspend", "{\"name\":\"hushed\"}");
     for (RawHttps client : entitled) {
-      Answer refused = client.post(NAMES, list);
+      Response refused = client.post(NAMES, list);
       assertThat(refused.status()).isEqualTo(423);
       assertThat(refused.body()).contains("tenant_suspended");
     }
     assertThat(entitled.getLast().post(NAMES, "{\"prefix\":\"\",\"deep\":true}").body()).doesNotContain("hushed");
-    assertThat(cluster.client(0, TestCluster.STRANGER).post(NAMES, list).status()).as("the state is hidden from outsiders")
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(NAMES, list).status()).as("the state is hidden from outsiders")
         .isEqualTo(200);
     tenantAction("?action=seal", "{\"name\":\"hushed\"}");
     for (RawHttps client : entitled.subList(0, 3)) {
@@ -184,7 +184,7 @@ class TenantRoutesIT {
       assertThat(store.secrets().paths("tenants/locked/", store.state())).isEmpty();
       assertThat(store.secrets().paths("tenants/open/", store.state())).hasSize(1);
     }
-    Answer refused = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}");
+    Response refused = pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}");
     assertThat(refused.status()).isEqualTo(423);
     assertThat(refused.body()).contains("tenant_sealed");
     assertThat(put(pilot, "tenants/open/db").status()).isEqualTo(200);
@@ -208,14 +208,14 @@ class TenantRoutesIT {
     assertThat(tenantAction("?action=suspend", "{\"name\":\"paused\"}").state()).isEqualTo("suspended");
 
     for (RawHttps client : List.of(pilot, own)) {
-      Answer write = put(client, "tenants/paused/db");
+      Response write = put(client, "tenants/paused/db");
       assertThat(write.status()).isEqualTo(423);
       assertThat(write.body()).contains("tenant_suspended");
       assertThat(write.header("X-Spike-Message")).isEqualTo("the tenant is suspended");
       assertThat(client.post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}").status()).isEqualTo(423);
     }
     assertThat(own.post("/v1/acl/policy?action=list", "{}").status()).isEqualTo(423);
-    assertThat(cluster.client(0, TestCluster.STRANGER).post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}")
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(SECRETS + "?action=get", "{\"path\":\"tenants/paused/db\"}")
         .status()).as("the state is hidden from outsiders").isEqualTo(401);
     assertThat(put(pilot, "tenants/paused-not/db").status()).isEqualTo(200);
     assertThat(tenants(own.post(TENANTS + "?action=get", "{\"name\":\"paused\"}")).getFirst().state())

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
 
   static final String SUPERUSER = "spiffe://spike.ist/spike/pilot/role/superuser";
-  static final String STRANGER = "spiffe://spike.ist/workload/outsider";
+  static final String OUTSIDER = "spiffe://spike.ist/workload/outsider";
   /** The audience of JWT-SVIDs that can log in, and the tenant that they are restricted to. */
   static final String JWT_AUDIENCE = "vault-clients";
   static final String JWT_TENANT = "by-jwt";
@@ -71,9 +71,9 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   private final Map<String, String> extraVariables = new HashMap<>(
       Map.of("SPIKE_NEXUS_RAFT_SEGMENT_BYTES", "1048576", "SPIKE_NEXUS_RAFT_KEPT_ENTRIES", "100"));
   /** The audit streams of all nodes and Keepers. */
-  final List<String> told = new CopyOnWriteArrayList<>();
+  final List<String> auditLines = new CopyOnWriteArrayList<>();
   private final AuditStream audit = new AuditStream(
-      written -> told.addAll(new String(written, UTF_8).lines().toList()), true);
+      written -> auditLines.addAll(new String(written, UTF_8).lines().toList()), true);
   /** By node index and SPIFFE ID. */
   private final Map<String, ConnectionPool> pools = new ConcurrentHashMap<>();
   private volatile boolean reusing;
@@ -132,7 +132,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
     cluster.bootstrap(false).run();
     await("all nodes but one serve", () -> {
       for (int i = 0; i < size; i++) {
-        if (i != sealed && !cluster.node(i).state().serves()) {
+        if (i != sealed && !cluster.node(i).state().isServing()) {
           return false;
         }
       }
@@ -145,7 +145,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
    * One serving node, with ports reserved for nodes that start later. The last node's zone is preferred for leadership,
    * and all Keepers share a zone.
    */
-  static TestCluster founded(Path data, int maxNodes) throws Exception {
+  static TestCluster withOneFounder(Path data, int maxNodes) throws Exception {
     TestCluster cluster = new TestCluster(data, maxNodes, Duration.ofHours(1));
     cluster.extraVariables.put("SPIKE_NEXUS_LEADER_ZONE", "zone-" + maxNodes);
     cluster.extraVariables.put("SPIKE_NEXUS_KEEPER_ZONES", "zone-1,zone-1,zone-1");
@@ -181,12 +181,12 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   /** Advances the clock that timestamps the log. Only for a single node: peers would appear to have stalled. */
-  void passes(Duration time) {
+  void advanceClock(Duration time) {
     clockOffset = clockOffset.plus(time);
   }
 
   /** Sets the free disk space that nodes started from now on require. */
-  void needs(long bytes) {
+  void requireFreeSpace(long bytes) {
     requiredFreeBytes = bytes;
   }
 
@@ -216,7 +216,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   /** Starts a node that was stopped. */
-  void startAgain(int index) throws IOException {
+  void restart(int index) throws IOException {
     awaitFree(httpPorts.get(index));
     start(index);
   }
@@ -340,7 +340,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   /** The leader's store, once it has applied every acknowledged write. */
-  EventStore shown() {
+  EventStore leaderStore() {
     NexusNode leader = node(leader());
     leader.raft().confirmRead(Instant.now().plusSeconds(30)).join();
     return leader.store();
@@ -391,7 +391,7 @@ public final class TestCluster extends InProcessCluster<Integer, NexusNode> {
   }
 
   void awaitServing() {
-    await("all nodes serve", () -> runningNodes().stream().allMatch(node -> node.state().serves()));
+    await("all nodes serve", () -> runningNodes().stream().allMatch(node -> node.state().isServing()));
   }
 
   @Override

@@ -70,7 +70,7 @@ public final class TestIssuer {
         .formatted(name, tenant, ISSUER, AUDIENCE, fields, roles);
   }
 
-  static RawHttps.Answer login(RawHttps client, String tenant, String issuer, String role, String jwt)
+  static RawHttps.Response login(RawHttps client, String tenant, String issuer, String role, String jwt)
       throws Exception {
     return client.post(Routes.LOGIN, """
         {"tenant":"%s","issuer":"%s","role":"%s","jwt":"%s"}""".formatted(tenant, issuer, role, jwt));
@@ -78,7 +78,7 @@ public final class TestIssuer {
 
   /** Logs in through the native API. */
   static String token(RawHttps client, String tenant, String issuer, String role, String jwt) throws Exception {
-    RawHttps.Answer response = login(client, tenant, issuer, role, jwt);
+    RawHttps.Response response = login(client, tenant, issuer, role, jwt);
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return VaultCalls.text(response, "token");
   }

@@ -18,7 +18,7 @@ import io.spike.api.endpoint.PolicyEndpoints;
 import io.spike.api.endpoint.SecretEndpoints;
 import io.spike.api.endpoint.TenantEndpoints;
 import io.spike.api.wire.WatchCodecs;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.access.WorkloadBinding;
 import io.spike.nexus.metrics.ExpiryMetrics;
 import io.spike.nexus.secret.Expirations;
@@ -75,7 +75,7 @@ class TypedSecretsIT {
     return client(workload(name));
   }
 
-  private static Answer post(RawHttps client, Endpoint<?, ?> endpoint, String body, String... headers) throws IOException {
+  private static Response post(RawHttps client, Endpoint<?, ?> endpoint, String body, String... headers) throws IOException {
     return client.post(endpoint.target(), body.replace('\'', '"'), headers);
   }
 
@@ -83,18 +83,18 @@ class TypedSecretsIT {
     return endpoint.responseCodec().decode(ok(post(client, endpoint, body, headers)).bytes());
   }
 
-  private static Answer ok(Answer response) {
+  private static Response ok(Response response) {
     assertThat(response.status()).as("%s %s", response.header(MESSAGE), response.body()).isIn(200, 204);
     return response;
   }
 
-  private static Answer write(RawHttps client, String path, String attributes, String rest, String... headers)
+  private static Response write(RawHttps client, String path, String attributes, String rest, String... headers)
       throws IOException {
     return post(client, SecretEndpoints.WRITE_TYPED, "{'path':'" + path + "','attributes':" + attributes + rest + "}",
         headers);
   }
 
-  private Answer create(String name, String attributes) throws IOException {
+  private Response create(String name, String attributes) throws IOException {
     return ok(write(admin, folder + name, attributes, ",'data':" + VALUE));
   }
 
@@ -102,13 +102,13 @@ class TypedSecretsIT {
     return call(admin, SecretEndpoints.READ_METADATA, "{'path':'" + path + "'}").secret();
   }
 
-  private Answer vault(RawHttps client, String method, String route, String body) throws IOException {
+  private Response vault(RawHttps client, String method, String route, String body) throws IOException {
     return client.text(method, "/v1/secret/" + route + "/clusters/prod/namespaces/web/secrets/db",
         body.replace('\'', '"'), "X-Vault-Namespace: " + tenant);
   }
 
   /** One read through every route that returns values. */
-  private List<Answer> reads(RawHttps client) throws IOException {
+  private List<Response> reads(RawHttps client) throws IOException {
     String request = "{'path':'" + path + "'}";
     return List.of(post(client, SecretEndpoints.GET_SECRET, request),
         post(client, SecretEndpoints.GET_SECRET, "{'path':'" + path + "','version':1}"),
@@ -121,7 +121,7 @@ class TypedSecretsIT {
     assertThat(reads(client)).allSatisfy(response -> assertThat(ok(response).body()).contains("s3cret"));
   }
 
-  private Answer readAsOf(RawHttps client, String moment) throws IOException {
+  private Response readAsOf(RawHttps client, String moment) throws IOException {
     return post(client, SecretEndpoints.GET_SECRET, "{'path':'" + path + "'}", "X-Spike-As-Of: " + moment);
   }
 
@@ -129,13 +129,13 @@ class TypedSecretsIT {
   void onlyBoundWorkloadAndAdminsReadWorkloadSecret() throws Exception {
     String unbound = create("db", RAW).header(POSITION);
     ok(write(admin, path, boundToShop, ""));
-    assertThat(reads(client(shopId))).as("a binding grants nothing").extracting(Answer::status).containsOnly(401, 403);
+    assertThat(reads(client(shopId))).as("a binding grants nothing").extracting(Response::status).containsOnly(401, 403);
     assertReadable(granted("shop", "'read'"));
     assertReadable(admin);
     assertReadable(client("spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant));
 
     RawHttps other = granted("other", "'super'");
-    List<Answer> attempts = new ArrayList<>(reads(other));
+    List<Response> attempts = new ArrayList<>(reads(other));
     attempts.add(vault(other, "GET", "subkeys", ""));
     attempts.add(readAsOf(other, unbound));
     attempts.add(post(other, SecretEndpoints.READ_TYPED, "{'path':'" + path + "','ignoreValidity':true}"));
@@ -179,7 +179,7 @@ class TypedSecretsIT {
     ok(post(other, SecretEndpoints.WRITE_JSON, request + "'patch':true,'data':{}}", id));
     assertThat(List.of(post(other, SecretEndpoints.WRITE_JSON, request + "'patch':true,'data':" + VALUE + "}", id),
         post(other, SecretEndpoints.WRITE_JSON, request + "'data':" + VALUE + "}", id),
-        write(other, path, boundToShop, ",'data':" + VALUE, id))).extracting(Answer::status).containsOnly(409);
+        write(other, path, boundToShop, ",'data':" + VALUE, id))).extracting(Response::status).containsOnly(409);
   }
 
   @Test
@@ -289,7 +289,7 @@ class TypedSecretsIT {
     assertThat(post(admin, SecretEndpoints.WRITE_TYPED, "{'path':'" + path + "'}").status()).isEqualTo(400);
     assertThat(List.of(write(admin, path, "{'type':'kubernetes'}", ",'data':{'a b':'c'}"),
         post(admin, SecretEndpoints.PUT_SECRET, "{'path':'" + path + "','values':{'a b':'c'}}"),
-        vault(admin, "POST", "data", "{'data':{'a b':'c'}}"))).extracting(Answer::status).containsOnly(400);
+        vault(admin, "POST", "data", "{'data':{'a b':'c'}}"))).extracting(Response::status).containsOnly(400);
     assertThat(info()).isEqualTo(before);
 
     ok(write(admin, path, RAW, ",'data':{'a b':'c'}"));
@@ -302,7 +302,7 @@ class TypedSecretsIT {
     ok(write(admin, path, boundToShop, ""));
     ok(vault(admin, "DELETE", "metadata", ""));
     String absent = ",'revision':'0','data':" + VALUE;
-    Answer first = ok(write(admin, path, boundToShop, absent, "X-Spike-Request-Id: once"));
+    Response first = ok(write(admin, path, boundToShop, absent, "X-Spike-Request-Id: once"));
     assertThat(ok(write(admin, path, boundToShop, absent, "X-Spike-Request-Id: once")).body()).isEqualTo(first.body());
     assertThat(write(admin, path, boundToShop, ",'data':{'value':'other'}", "X-Spike-Request-Id: once").status())
         .isEqualTo(409);

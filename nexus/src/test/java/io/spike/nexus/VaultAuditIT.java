@@ -14,7 +14,7 @@ import io.spike.api.AuditPage;
 import io.spike.api.AuditRecord;
 import io.spike.api.wire.AuditQueryCodecs;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ class VaultAuditIT {
   }
 
   private List<AuditRecord> query(String field, String value) throws Exception {
-    Answer page = admin.post("/v1/audit/query", "{\"" + field + "\":\"" + value + "\"}");
+    Response page = admin.post("/v1/audit/query", "{\"" + field + "\":\"" + value + "\"}");
     assertThat(page.status()).as(page.body()).isEqualTo(200);
     return AuditQueryCodecs.PAGE.decode(page.body().getBytes(UTF_8)).records();
   }
@@ -112,7 +112,7 @@ class VaultAuditIT {
     RawHttps scanner = cluster.client(cluster.leader(), id);
     call(admin, 200, "POST", "burst-a/secret/data/x", DATA);
     call(admin, 200, "POST", "burst-b/secret/data/x", DATA);
-    List<Callable<Answer>> requests = new ArrayList<>();
+    List<Callable<Response>> requests = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       String scanned = "burst-b/secret/data/" + i;
       requests.add(() -> call(scanner, 403, "GET", "burst-a/secret/data/x", ""));
@@ -120,7 +120,7 @@ class VaultAuditIT {
       requests.add(() -> call(scanner, 403, "DELETE", scanned + "/more", ""));
     }
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (Future<Answer> response : threads.invokeAll(requests)) {
+      for (Future<Response> response : threads.invokeAll(requests)) {
         response.get();
       }
     }
@@ -184,6 +184,6 @@ class VaultAuditIT {
     long entry = query("actor", thief).getFirst().position().sequence();
     assertThat(admin.post("/v1/audit/log", "{\"from\":" + entry + ",\"to\":" + entry + "}").body()).contains(thief);
     TestCluster.await("the presenter is in the audit stream",
-        () -> cluster.told.stream().anyMatch(line -> line.contains("\"Presenter\":\"" + thief + "\"")));
+        () -> cluster.auditLines.stream().anyMatch(line -> line.contains("\"Presenter\":\"" + thief + "\"")));
   }
 }

@@ -9,7 +9,7 @@ import io.github.jopenlibs.vault.VaultConfig;
 import io.github.jopenlibs.vault.api.Logical;
 import io.github.jopenlibs.vault.response.LogicalResponse;
 import io.spike.identity.Identity;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.testkit.Prerequisites;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -107,8 +107,8 @@ class VaultClientsIT {
     assertThat(secrets.read("secret/vjd/dots.in.name").getRestResponse().getStatus()).isEqualTo(403);
   }
 
-  private Answer call(int status, String method, String path, String body, String... headers) throws IOException {
-    Answer response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text(method, "/v1/" + path, body, headers);
+  private Response call(int status, String method, String path, String body, String... headers) throws IOException {
+    Response response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text(method, "/v1/" + path, body, headers);
     assertThat(response.status()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
     return response;
   }

@@ -3,7 +3,7 @@ package io.spike.nexus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.wire.RawJson;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -27,16 +27,16 @@ class VaultKvApiIT {
   @BeforeEach
   void clients(TestCluster cluster) {
     superuser = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
-    outsider = cluster.client(cluster.leader(), TestCluster.STRANGER + "/vault");
+    outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/vault");
   }
 
-  private Answer call(int status, String method, String path, String body, String... headers) throws IOException {
-    Answer response = superuser.text(method, "/v1/" + path, body, headers);
+  private Response call(int status, String method, String path, String body, String... headers) throws IOException {
+    Response response = superuser.text(method, "/v1/" + path, body, headers);
     assertThat(response.status()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
     return response;
   }
 
-  private static RawJson member(Answer response, String... names) throws Exception {
+  private static RawJson member(Response response, String... names) throws Exception {
     RawJson value = RawJson.parse(response.body().getBytes(StandardCharsets.UTF_8));
     for (String name : names) {
       value = Objects.requireNonNull(value.members().get(name), name);
@@ -44,13 +44,13 @@ class VaultKvApiIT {
     return value;
   }
 
-  private static String text(Answer response, String... names) throws Exception {
+  private static String text(Response response, String... names) throws Exception {
     return member(response, names).text();
   }
 
   @Test
   void writeWithCasAndReadWithMetadata() throws Exception {
-    Answer first = call(200, "POST", "secret/data/vf/a", "{\"data\":{\"user\":\"u\"},\"options\":{\"cas\":0}}");
+    Response first = call(200, "POST", "secret/data/vf/a", "{\"data\":{\"user\":\"u\"},\"options\":{\"cas\":0}}");
     assertThat(text(first, "data", "version")).isEqualTo("1");
     assertThat(text(first, "data", "deletion_time")).isEmpty();
     assertThat(text(first, "data", "custom_metadata")).isEqualTo("null");
@@ -61,13 +61,13 @@ class VaultKvApiIT {
     assertThat(text(call(400, "PUT", "secret/data/vf/a", "{\"data\":{},\"options\":{\"cas\":\"x\"}}"), "errors"))
         .isEqualTo("[\"error parsing check-and-set parameter\"]");
     assertThat(text(call(400, "PUT", "secret/data/vf/a", "{}"), "errors")).isEqualTo("[\"no data provided\"]");
-    Answer second = call(200, "PUT", "secret/data/vf/a",
+    Response second = call(200, "PUT", "secret/data/vf/a",
         "{\"data\":{\"user\":\"v\"},\"options\":{\"cas\":\"1\"},\"cas\":1}");
     assertThat(text(second, "data", "version")).isEqualTo("2");
     assertThat(text(second, "warnings"))
         .isEqualTo("[\"Endpoint ignored these unrecognized parameters: [cas]\"]");
 
-    Answer got = call(200, "GET", "secret/data/vf/a?version=", "");
+    Response got = call(200, "GET", "secret/data/vf/a?version=", "");
     assertThat(text(got, "data", "data")).isEqualTo("{\"user\":\"v\"}");
     assertThat(text(got, "data", "metadata", "version")).isEqualTo("2");
     assertThat(text(got, "lease_id")).isEmpty();
@@ -155,7 +155,7 @@ class VaultKvApiIT {
     call(200, "POST", "secret/data/vf/gone", "{\"data\":{\"v\":2}}");
     call(204, "DELETE", "secret/data/vf/gone", "");
     call(204, "DELETE", "secret/data/vf/gone", "");
-    Answer deleted = call(404, "GET", "secret/data/vf/gone", "");
+    Response deleted = call(404, "GET", "secret/data/vf/gone", "");
     assertThat(text(deleted, "data", "data")).isEqualTo("null");
     assertThat(text(deleted, "data", "metadata", "version")).isEqualTo("2");
     assertThat(text(deleted, "data", "metadata", "deletion_time")).endsWith("Z");
@@ -187,7 +187,7 @@ class VaultKvApiIT {
   void metadataSettingsAreAppliedAndReported() throws Exception {
     call(204, "PUT", "secret/metadata/vf/terms",
         "{\"custom_metadata\":{\"owner\":\"a\",\"n\":5},\"max_versions\":2,\"cas_required\":true,\"delete_version_after\":\"1h30m\"}");
-    Answer alone = call(200, "GET", "secret/metadata/vf/terms", "");
+    Response alone = call(200, "GET", "secret/metadata/vf/terms", "");
     assertThat(text(alone, "data", "current_version")).isEqualTo("0");
     assertThat(text(alone, "data", "versions")).isEqualTo("{}");
     assertThat(text(alone, "data", "delete_version_after")).isEqualTo("1h30m0s");
@@ -195,12 +195,12 @@ class VaultKvApiIT {
     assertThat(text(call(400, "POST", "secret/data/vf/terms", "{\"data\":{}}"), "errors"))
         .isEqualTo("[\"check-and-set parameter required for this call\"]");
     for (int i = 0; i < 3; i++) {
-      Answer created = call(200, "POST", "secret/data/vf/terms",
+      Response created = call(200, "POST", "secret/data/vf/terms",
           "{\"data\":{\"i\":" + i + "},\"options\":{\"cas\":" + i + "}}");
       assertThat(text(created, "data", "deletion_time")).as("the version has an expiry time").endsWith("Z");
       assertThat(text(created, "data", "custom_metadata")).isEqualTo("{\"n\":\"5\",\"owner\":\"a\"}");
     }
-    Answer full = call(200, "GET", "secret/metadata/vf/terms", "");
+    Response full = call(200, "GET", "secret/metadata/vf/terms", "");
     assertThat(member(full, "data", "versions").members()).containsOnlyKeys("2", "3");
     assertThat(text(full, "data", "oldest_version")).isEqualTo("2");
     assertThat(text(full, "data", "max_versions")).isEqualTo("2");
@@ -208,7 +208,7 @@ class VaultKvApiIT {
 
     call(204, "PATCH", "secret/metadata/vf/terms",
         "{\"custom_metadata\":{\"owner\":null,\"new\":\"b\"},\"cas_required\":null}", MERGE);
-    Answer patched = call(200, "GET", "secret/metadata/vf/terms", "");
+    Response patched = call(200, "GET", "secret/metadata/vf/terms", "");
     assertThat(text(patched, "data", "custom_metadata")).isEqualTo("{\"n\":\"5\",\"new\":\"b\"}");
     assertThat(text(patched, "data", "cas_required")).isEqualTo("false");
     call(204, "PUT", "secret/metadata/vf/terms",
@@ -358,7 +358,7 @@ class VaultKvApiIT {
 
   @Test
   void unauthorizedCallerGets403Never404() throws Exception {
-    Answer rejected = outsider.text("GET", "/v1/secret/data/vf/not-there", "");
+    Response rejected = outsider.text("GET", "/v1/secret/data/vf/not-there", "");
     assertThat(rejected.status()).isEqualTo(403);
     assertThat(text(rejected, "errors")).isEqualTo("[\"1 error occurred:\\n\\t* permission denied\\n\\n\"]");
     assertThat(outsider.text("GET", "/v1/kv/data/x", "").status()).isEqualTo(403);
@@ -374,7 +374,7 @@ class VaultKvApiIT {
 
   @Test
   void capabilitiesMatchActualPermissions(TestCluster cluster) throws Exception {
-    String id = TestCluster.STRANGER + "/capable";
+    String id = TestCluster.OUTSIDER + "/capable";
     RawHttps workload = cluster.client(cluster.leader(), id);
     for (String permission : List.of("read", "write", "list")) {
       call(200, "POST", "secret/data/vfc/" + permission + "/x", "{\"data\":{}}");
@@ -415,7 +415,7 @@ class VaultKvApiIT {
     for (Map.Entry<String, String> each : alternatives.entrySet()) {
       String path = each.getKey();
       for (String method : List.of("GET", "LIST", "PUT", "DELETE")) {
-        Answer rejected = outsider.text(method, "/v1/" + path, "");
+        Response rejected = outsider.text(method, "/v1/" + path, "");
         assertThat(rejected.status()).as(path).isEqualTo(403);
         assertThat(rejected.body()).startsWith("{\"errors\":[\"2 errors occurred:\\n\\t* permission denied\\n\\t* ")
             .contains(each.getValue());
@@ -444,11 +444,11 @@ class VaultKvApiIT {
 
   @Test
   void mountsAndHealthMatchVaultFormat(TestCluster cluster) throws Exception {
-    Answer preflight = call(200, "GET", "sys/internal/ui/mounts/secret/any/thing", "");
+    Response preflight = call(200, "GET", "sys/internal/ui/mounts/secret/any/thing", "");
     assertThat(text(preflight, "data", "path")).isEqualTo("secret/");
     assertThat(text(preflight, "data", "options")).isEqualTo("{\"version\":\"2\"}");
     call(403, "GET", "sys/internal/ui/mounts/kv/x", "");
-    Answer mounts = call(200, "GET", "sys/mounts", "");
+    Response mounts = call(200, "GET", "sys/mounts", "");
     assertThat(text(mounts, "secret/", "type")).isEqualTo("kv");
     assertThat(text(mounts, "data", "secret/", "options")).isEqualTo("{\"version\":\"2\"}");
     assertThat(text(call(200, "GET", "sys/internal/ui/mounts", ""), "data", "secret", "secret/", "options"))
@@ -457,10 +457,10 @@ class VaultKvApiIT {
     assertThat(text(call(400, "POST", "sys/mounts/other", "{\"type\":\"kv\"}"), "errors"))
         .contains("only KV version 2");
 
-    Answer health = call(200, "GET", "sys/health", "");
+    Response health = call(200, "GET", "sys/health", "");
     assertThat(text(health, "sealed")).isEqualTo("false");
     assertThat(text(health, "version")).startsWith("1.18.0+spike");
-    RawHttps follower = cluster.client(cluster.follower(), TestCluster.STRANGER);
+    RawHttps follower = cluster.client(cluster.follower(), TestCluster.OUTSIDER);
     assertThat(follower.text("GET", "/v1/sys/health", "").status()).isEqualTo(429);
     assertThat(follower.text("GET", "/v1/sys/health?standbyok=true", "").status()).isEqualTo(200);
     assertThat(follower.text("GET", "/v1/sys/health?standbycode=299", "").status()).isEqualTo(299);

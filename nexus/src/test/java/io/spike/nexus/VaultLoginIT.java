@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.api.wire.RawJson;
 import io.spike.identity.SpiffeId;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -49,7 +49,7 @@ class VaultLoginIT {
 
   @Test
   void certLoginTokenWorksOnEveryNodeUntilRevoked() throws Exception {
-    Answer login = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "");
+    Response login = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "");
     assertThat(login.status()).as(login.body()).isEqualTo(200);
     String token = text(login.body(), "auth", "client_token");
     assertThat(text(login.body(), "auth", "lease_duration")).isEqualTo("3600");
@@ -77,7 +77,7 @@ class VaultLoginIT {
     assertThat(gone.body())
         .isEqualTo("{\"errors\":[\"2 errors occurred:\\n\\t* permission denied\\n\\t* invalid token\\n\\n\"]}");
     assertThat(call(other, "PUT", "auth/token/renew-self", "", "X-Vault-Token", token).statusCode()).isEqualTo(403);
-    assertThat(cluster.shown().metadata().find(0, "token/" + token)).as("only its hash is kept").isEmpty();
+    assertThat(cluster.leaderStore().metadata().find(0, "token/" + token)).as("only its hash is kept").isEmpty();
     char last = token.charAt(token.length() - 1);
     for (String spelling : List.of(token + "=", token.substring(0, token.length() - 1) + (char) (last + 1))) {
       assertThat(bytes(spelling)).as("decodes to the same token").isEqualTo(bytes(token));
@@ -201,7 +201,7 @@ class VaultLoginIT {
     assertThat(call(0, "GET", "sys/health?standbyok=true", "", "X-Vault-Token", "s.bad").statusCode()).isEqualTo(200);
     assertThat(call(0, "POST", "auth/cert/login", "").body()).contains("no client certificate found");
     assertThat(call(0, "GET", "../health", "").statusCode()).as("no other API is reachable").isNotEqualTo(200);
-    Answer certOnly = cluster.client(0, TestCluster.SUPERUSER).text("GET", "/v1/auth/token/lookup-self", "");
+    Response certOnly = cluster.client(0, TestCluster.SUPERUSER).text("GET", "/v1/auth/token/lookup-self", "");
     assertThat(text(certOnly.body(), "data", "type")).as("a certificate is enough").isEqualTo("batch");
   }
 

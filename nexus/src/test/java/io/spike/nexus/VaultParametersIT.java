@@ -5,7 +5,7 @@ import static io.spike.nexus.VaultCalls.text;
 import static io.spike.nexus.VaultCalls.tokenHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,22 +25,22 @@ class VaultParametersIT {
     admin = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
   }
 
-  private Answer create(String body) throws Exception {
+  private Response create(String body) throws Exception {
     return call(admin, 200, "POST", "auth/token/create", body);
   }
 
-  private static int lease(Answer auth) throws Exception {
+  private static int lease(Response auth) throws Exception {
     return Integer.parseInt(text(auth, "auth", "lease_duration"));
   }
 
   @Test
   void periodicTokenGetsPeriodAtCreationAndRenewal() throws Exception {
-    Answer created = create("{\"period\":\"2m\"}");
+    Response created = create("{\"period\":\"2m\"}");
     assertThat(lease(created)).isBetween(90, 120);
     assertThat(text(created, "warnings")).contains("expires after 24h0m0s");
 
     String token = tokenHeader(created);
-    Answer renewed = call(admin, 200, "POST", "auth/token/renew-self", "{\"increment\":\"1h\"}", token);
+    Response renewed = call(admin, 200, "POST", "auth/token/renew-self", "{\"increment\":\"1h\"}", token);
     assertThat(lease(renewed)).isBetween(90, 120);
     assertThat(text(renewed, "warnings")).contains("increment is ignored");
     assertThat(text(call(admin, 200, "GET", "auth/token/lookup-self", "", token), "data", "period")).isEqualTo("120");
@@ -51,17 +51,17 @@ class VaultParametersIT {
     String token = tokenHeader(create("{\"lease\":\"5m\",\"explicit_max_ttl\":\"2h\"}"));
     call(admin, 200, "POST", "auth/token/renew-self", "{\"increment\":\"30m\"}", token);
 
-    Answer renewed = call(admin, 200, "POST", "auth/token/renew-self", "", token);
+    Response renewed = call(admin, 200, "POST", "auth/token/renew-self", "", token);
     assertThat(lease(renewed)).isBetween(270, 300);
     assertThat(text(renewed, "warnings")).isEqualTo("null");
-    Answer self = call(admin, 200, "GET", "auth/token/lookup-self", "", token);
+    Response self = call(admin, 200, "GET", "auth/token/lookup-self", "", token);
     assertThat(List.of(text(self, "data", "creation_ttl"), text(self, "data", "explicit_max_ttl")))
         .containsExactly("300", "7200");
   }
 
   @Test
   void cappedDurationIsReported() throws Exception {
-    Answer created = create("{\"ttl\":\"48h\"}");
+    Response created = create("{\"ttl\":\"48h\"}");
     assertThat(text(created, "warnings")).isEqualTo("[\"TTL of \\\"48h0m0s\\\" exceeded the effective max_ttl of"
         + " \\\"1h0m0s\\\"; TTL value is capped accordingly\"]");
     assertThat(text(call(admin, 200, "POST", "auth/token/renew-self", "{\"increment\":\"2h\"}", tokenHeader(created)),
@@ -87,7 +87,7 @@ class VaultParametersIT {
   @Test
   void onlySelfRoutesActOnCallersToken() throws Exception {
     String own = tokenHeader(create("{}"));
-    Answer other = create("{}");
+    Response other = create("{}");
 
     call(admin, 400, "POST", "auth/token/revoke", "{}", own);
     call(admin, 400, "POST", "auth/token/renew", "{}", own);
@@ -99,7 +99,7 @@ class VaultParametersIT {
 
   @Test
   void batchTokenCannotBeRenewedOrRevoked() throws Exception {
-    for (Answer auth : List.of(create("{\"type\":\"batch\"}"),
+    for (Response auth : List.of(create("{\"type\":\"batch\"}"),
         call(admin, 200, "POST", "auth/cert/login", "", "X-Spike-Token-Type: batch"))) {
       String token = tokenHeader(auth);
       assertThat(text(auth, "auth", "renewable")).isEqualTo("false");
@@ -150,7 +150,7 @@ class VaultParametersIT {
           .status()).isEqualTo(200);
     }
     for (String[] each : new String[][]{{"LIST", "", "a/"}, {"LIST", "a/", "ok"}, {"SCAN", "", "a/ok"}}) {
-      Answer listed = call(admin, 200, each[0], "odd-paths/secret/metadata/" + each[1], "");
+      Response listed = call(admin, 200, each[0], "odd-paths/secret/metadata/" + each[1], "");
       assertThat(text(listed, "data", "keys")).isEqualTo("[\"" + each[2] + "\"]");
       assertThat(text(listed, "warnings")).contains("spike secret list");
     }

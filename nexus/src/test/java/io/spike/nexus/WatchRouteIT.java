@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.spike.api.TenantKeyRequest;
 import io.spike.api.wire.TenantCodecs;
 import io.spike.keeper.Shamir;
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import io.spike.nexus.RawHttps.Lines;
 import io.spike.store.EventStore;
 import io.spike.store.crypto.SecretBytes;
@@ -32,7 +32,7 @@ class WatchRouteIT {
 
   /** Returns the position of the write. */
   private static String write(TestCluster cluster, String target, String body) throws IOException {
-    Answer response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
+    Response response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).post(target, body);
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return response.header("X-Spike-Position");
   }
@@ -79,7 +79,7 @@ class WatchRouteIT {
 
   @Test
   void watchReportsOnlyCurrentlyReadablePaths(TestCluster cluster) throws Exception {
-    String id = TestCluster.STRANGER + "/watching";
+    String id = TestCluster.OUTSIDER + "/watching";
     String begin = allow(cluster, "watching", id, "heard/.*");
     allow(cluster, "heard-end", id, "end/of/heard");
     try (Lines lines = cluster.client(cluster.follower(), id).lines(WATCH + "?from=" + begin)) {
@@ -97,7 +97,7 @@ class WatchRouteIT {
 
   @Test
   void revokingLastPermissionEndsWatchWithRecordedDenial(TestCluster cluster) throws Exception {
-    String id = TestCluster.STRANGER + "/revoked";
+    String id = TestCluster.OUTSIDER + "/revoked";
     allow(cluster, "revoked", id, "revoked/(a|b)/.*");
     allow(cluster, "revoked-too", id, "revoked/b/.*");
     String begin = allow(cluster, "revoked-elsewhere", id, "elsewhere/.*");
@@ -129,7 +129,7 @@ class WatchRouteIT {
       put(cluster, "never/x");
       assertThat(nextChange(never)).as("a watch that never had permission stays open").contains("\"path\":\"never/x\"");
     }
-    Answer denials = cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/query",
+    Response denials = cluster.client(0, TestCluster.SUPERUSER).post("/v1/audit/query",
         "{\"actor\":\"" + id + "\",\"outcome\":\"denied\"}");
     assertThat(denials.body()).contains("\"operation\":\"watch\"", "\"path\":\"revoked/a\"",
         "no policy allows read any more since entry 1.");
@@ -137,12 +137,12 @@ class WatchRouteIT {
 
   @Test
   void closingTenantEndsWatchesAllowedByOperatorPolicy(TestCluster cluster) throws Exception {
-    String id = TestCluster.STRANGER + "/closed-out";
+    String id = TestCluster.OUTSIDER + "/closed-out";
     put(cluster, "tenants/closing/x");
     allow(cluster, "closed-out", id, "tenants/closing/.*");
     try (Lines lines = cluster.client(cluster.follower(), id).lines(WATCH + "?path=tenants/closing")) {
       lines.next();
-      Answer closed = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/closing")
+      Response closed = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/closing")
           .post("/v1/tenants?action=close", "{\"name\":\"closing\"}");
       assertThat(closed.status()).as(closed.header("X-Spike-Message")).isEqualTo(200);
       assertThat(nextChange(lines)).contains("access_unauthorized");
@@ -179,7 +179,7 @@ class WatchRouteIT {
         }
         assertThat(received).doesNotContain("tenants/watch-shut");
       }
-      Answer refused = operator.get(tenantWatch);
+      Response refused = operator.get(tenantWatch);
       assertThat(refused.status()).isEqualTo(503);
       assertThat(refused.header("X-Spike-Message")).isEqualTo("the watched tenant is currently unavailable");
 
@@ -199,7 +199,7 @@ class WatchRouteIT {
       put(cluster, "tenants/held/db");
       put(cluster, "behind");
       holdKey(cluster, "held");
-      String id = TestCluster.STRANGER + "/revoked";
+      String id = TestCluster.OUTSIDER + "/revoked";
       String allowed = allow(cluster, "revoked", id, "behind");
       write(cluster, "/v1/acl/policy?action=delete", "{\"id\":\"revoked\"}");
 
@@ -212,14 +212,14 @@ class WatchRouteIT {
       for (int i = 0; i < 3; i++) {
         cluster.stop(i);
       }
-      cluster.startAgain(0);
-      cluster.startAgain(1);
+      cluster.restart(0);
+      cluster.restart(1);
       cluster.awaitServing();
       try (Lines all = cluster.client(0, TestCluster.SUPERUSER).lines(WATCH + "?from=" + begin);
           Lines revoked = cluster.client(1, id).lines(WATCH + "?from=" + allowed)) {
         all.next();
         revoked.next();
-        cluster.startAgain(2);
+        cluster.restart(2);
         assertThat(nextChange(all)).as("no node has the keys").contains("\"path\":\"behind\"");
         assertThat(nextChange(revoked)).contains("access_unauthorized");
       }
@@ -231,7 +231,7 @@ class WatchRouteIT {
     try (SecretBytes key = Shamir.newKey(new SecureRandom())) {
       // With a threshold of one, the shard is the key.
       TenantKeyRequest request = new TenantKeyRequest(tenant, 1, new TreeMap<>(Map.of(1, key.copy())));
-      Answer response = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant)
+      Response response = cluster.client(0, "spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant)
           .post("/v1/tenants/key", new String(TenantCodecs.KEY_REQUEST.encode(request), UTF_8));
       assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     }
@@ -250,7 +250,7 @@ class WatchRouteIT {
         Lines all = cluster.client(0, TestCluster.SUPERUSER).lines(WATCH)) {
       own.next();
       all.next();
-      allow(cluster, "of-the-system", TestCluster.STRANGER, "some");
+      allow(cluster, "of-the-system", TestCluster.OUTSIDER, "some");
       cluster.client(0, pilot).post("/v1/acl/policy", "{\"name\":\"of-a\",\"spiffeidPattern\":\"^spiffe://a/b$\","
           + "\"pathPattern\":\"^x$\",\"permissions\":[\"read\"]}");
       assertThat(nextChange(own))
@@ -262,8 +262,8 @@ class WatchRouteIT {
 
   @Test
   void invalidStartPositionIsRejected(TestCluster cluster) throws Exception {
-    RawHttps client = cluster.client(0, TestCluster.STRANGER + "/many");
-    Answer wrong = client.get(WATCH + "?from=x");
+    RawHttps client = cluster.client(0, TestCluster.OUTSIDER + "/many");
+    Response wrong = client.get(WATCH + "?from=x");
     assertThat(wrong.status()).isEqualTo(400);
     assertThat(wrong.header("X-Spike-Message")).isEqualTo("from must be a position such as 1.42");
     assertThat(client.get(WATCH + "?from=0.1").status()).isEqualTo(410);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.spike.nexus.RawHttps.Answer;
+import io.spike.nexus.RawHttps.Response;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ class WireExchangesIT {
   private static final int MIN_EXCHANGES = 250;
   private static final String ROLES = "spiffe://spike.ist/spike/";
   private static final Map<String, String> CALLERS = Map.of("superuser", TestCluster.SUPERUSER, "outsider",
-      TestCluster.STRANGER, "app", "spiffe://spike.ist/workload/app", "lite", ROLES + "workload/role/lite",
+      TestCluster.OUTSIDER, "app", "spiffe://spike.ist/workload/app", "lite", ROLES + "workload/role/lite",
       "bootstrap", ROLES + "bootstrap", "nexus", ROLES + "nexus/1", "recover", ROLES + "pilot/role/recover", "restore",
       ROLES + "pilot/role/restore");
   private static final String OCTETS = "application/octet-stream";
@@ -68,7 +68,7 @@ class WireExchangesIT {
           SocketException.class);
       return;
     }
-    Answer response = send(cluster, exchange);
+    Response response = send(cluster, exchange);
     boolean head = exchange.method().equals("HEAD");
     if (head) {
       assertThat(response.body()).isEmpty();
@@ -86,7 +86,7 @@ class WireExchangesIT {
     }
   }
 
-  private Answer send(TestCluster cluster, WireExchange exchange) throws IOException {
+  private Response send(TestCluster cluster, WireExchange exchange) throws IOException {
     String caller = Objects.requireNonNull(CALLERS.get(exchange.caller()), exchange.caller());
     Matcher keeper = KEEPER.matcher(exchange.target());
     RawHttps client = keeper.matches()

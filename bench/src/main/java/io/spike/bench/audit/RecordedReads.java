@@ -136,7 +136,7 @@ final class RecordedReads implements AutoCloseable {
         new SecretImport(inProcess.store(), tenants, reader, writer, metadata, 10)));
     Audit audit = new Audit((_, _, _) -> {}, access -> {
       if (mode != null) {
-        kept.keep(access);
+        kept.append(access);
       }
     });
     return new Router(List.of(api), Authenticator.CERTIFICATES,

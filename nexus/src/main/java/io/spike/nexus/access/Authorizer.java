@@ -25,7 +25,7 @@ public final class Authorizer {
   static final String OTHER_TENANT = "the token is confined to another tenant";
 
   private static final String SYSTEM_ISSUER = "the tenant is closed to operators, and so to system issuers";
-  private static final AuthorizationDecision ANYBODY = new AuthorizationDecision.Allowed("any identity");
+  private static final AuthorizationDecision ALLOW_ANYONE = new AuthorizationDecision.Allowed("any identity");
   private static final AuthorizationDecision[] BY_ROLE = Arrays.stream(Role.values())
       .map(role -> new AuthorizationDecision.Allowed("role " + role.path())).toArray(AuthorizationDecision[]::new);
   private static final String TENANTS = "tenants/";
@@ -38,7 +38,7 @@ public final class Authorizer {
   @FunctionalInterface
   public interface PolicyLookup {
     /** The policy that allows the SPIFFE ID {@code caller} access to {@code path} (as sent, possibly invalid). */
-    Optional<ActivePolicy> allowing(String caller, String path, Permission wanted);
+    Optional<ActivePolicy> allowing(String caller, String path, Permission permission);
   }
 
   /** Looks up tenants. */
@@ -82,7 +82,7 @@ public final class Authorizer {
    */
   public AuthorizationDecision authorize(Access access, LogState view) {
     AuthorizationDecision decision = authorize(access);
-    if (!(decision instanceof AuthorizationDecision.Allowed) || !access.operation().needsTenantToServe()) {
+    if (!(decision instanceof AuthorizationDecision.Allowed) || !access.operation().requiresActiveTenant()) {
       return decision;
     }
     // Do not reveal the tenant's state to unauthorized callers.
@@ -94,7 +94,7 @@ public final class Authorizer {
    * The tenant whose secrets, policies or keys the access needs; empty if it needs none or the tenant does not exist.
    */
   public Optional<Tenant> tenant(Access access, LogState view) {
-    return access.operation().needsTenantToServe()
+    return access.operation().requiresActiveTenant()
         ? tenants.number(access.tenant()).map(view.tenants()::get)
         : Optional.empty();
   }
@@ -103,16 +103,16 @@ public final class Authorizer {
   AuthorizationDecision authorize(Access access) {
     Principal principal = access.principal();
     if (principal.restriction().isEmpty()) {
-      return byIdentity(access);
+      return authorizeByIdentity(access);
     }
     if (!isWithinRestriction(access)) {
       return new AuthorizationDecision.Denied(OTHER_TENANT, true);
     }
-    AuthorizationDecision decision = byIdentity(access);
+    AuthorizationDecision decision = authorizeByIdentity(access);
     // The permission to list all secrets still covers the names in the one tenant.
     return decision instanceof AuthorizationDecision.Denied && access.operation() == Operation.SECRET_LIST
         && principal.scope().isEmpty()
-            ? byIdentity(new Access(principal, Operation.SECRET_LIST, ReservedPaths.SECRETS))
+            ? authorizeByIdentity(new Access(principal, Operation.SECRET_LIST, ReservedPaths.SECRETS))
             : decision;
   }
 
@@ -121,17 +121,17 @@ public final class Authorizer {
     Principal principal = access.principal();
     boolean isOwnTenant = principal.tenant().equals(principal.restriction());
     return switch (access.operation()) {
-      case LOGIN, TOKEN_CHANGE, OFFER_READ, HEALTH_READ, CHECKPOINT_READ -> true;
+      case LOGIN, TOKEN_CHANGE, CAPABILITIES_READ, HEALTH_READ, CHECKPOINT_READ -> true;
       case CIPHER_ENCRYPT, CIPHER_DECRYPT -> isOwnTenant;
       // Each name and each change is authorized separately.
       case SECRET_NAMES, WATCH -> isOwnTenant || principal.scope().isEmpty();
       default -> principal.scope().isPresent()
           ? isOwnTenant
-          : access.operation().isOfSecrets() && access.resource().startsWith(TENANTS + principal.restriction() + "/");
+          : access.operation().targetsSecretPath() && access.resource().startsWith(TENANTS + principal.restriction() + "/");
     };
   }
 
-  private AuthorizationDecision byIdentity(Access access) {
+  private AuthorizationDecision authorizeByIdentity(Access access) {
     Principal principal = access.principal();
     Operation operation = access.operation();
     Optional<Scope> scope = principal.scope();
@@ -145,19 +145,19 @@ public final class Authorizer {
             && principal.credential().method() != Credential.Method.CERTIFICATE) {
           return new AuthorizationDecision.Denied("role " + role.path() + " needs a client certificate", true);
         }
-        return operation.isOfValues() ? operator(access.resource()) : allowed(role);
+        return operation.accessesValues() ? authorizeSuperuser(access.resource()) : allowed(role);
       }
     }
     if (operation == Operation.SECRET_METADATA && principal.has(Role.SUPERUSER)) {
       return allowed(Role.SUPERUSER);
     }
     @Nullable
-    Permission wanted = needs.permission();
-    if (wanted != null) {
-      return authorize(principal, access.resource(), wanted, policies);
+    Permission permission = needs.permission();
+    if (permission != null) {
+      return authorize(principal, access.resource(), permission, policies);
     }
     return needs.roles().isEmpty()
-        ? ANYBODY
+        ? ALLOW_ANYONE
         : new AuthorizationDecision.Denied("not of role " + needs.roles().getFirst().path(), true);
   }
 
@@ -173,10 +173,10 @@ public final class Authorizer {
       case PILOT_AND_AUDITOR, AS_OTHERS -> true;
     };
     boolean isName = operation == Operation.SECRET_LIST && !resource.equals(ReservedPaths.SECRETS);
-    return entitled && (!scope.isPart() || operation.isOfParts())
-        && (operation.isOfOneSecret() || isName || resource.startsWith(TENANTS)
+    return entitled && (!scope.isNested() || operation.allowsNestedScopes())
+        && (operation.targetsOneSecret() || isName || resource.startsWith(TENANTS)
             ? scope.covers(resource)
-            : scope.isOfTenant());
+            : scope.hasValidTenant());
   }
 
   private static AuthorizationDecision decision(Scope scope, boolean inside) {
@@ -190,12 +190,12 @@ public final class Authorizer {
     return authorize(access.principal(), access.resource(), Permission.SUPER, policies);
   }
 
-  /** Authorizes by roles and {@code inForce} a permission on a secret, or on a path that stands for an operation. */
-  public AuthorizationDecision authorize(Principal principal, String path, Permission wanted, PolicyLookup inForce) {
+  /** Authorizes by roles and {@code activePolicies} a permission on a secret, or on a path that stands for an operation. */
+  public AuthorizationDecision authorize(Principal principal, String path, Permission permission, PolicyLookup activePolicies) {
     if (principal.has(Role.SUPERUSER)) {
-      return operator(path);
+      return authorizeSuperuser(path);
     }
-    boolean cipher = wanted == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER);
+    boolean cipher = permission == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER);
     if (principal.has(Role.LITE)) {
       return cipher
           ? allowed(Role.LITE)
@@ -205,12 +205,12 @@ public final class Authorizer {
       return new AuthorizationDecision.Denied(
           "role " + Role.AUDITOR.path() + " has no values, no lists and changes nothing", true);
     }
-    Optional<Scope> confined = principal.scope();
-    if (confined.isPresent()) {
-      Scope scope = confined.get();
+    Optional<Scope> callerScope = principal.scope();
+    if (callerScope.isPresent()) {
+      Scope scope = callerScope.get();
       // Cipher keys belong to the whole tenant.
-      return cipher && !scope.auditor() && scope.isOfTenant() && !scope.isPart()
-          ? byPolicies(principal, path, wanted, inForce)
+      return cipher && !scope.auditor() && scope.hasValidTenant() && !scope.isNested()
+          ? authorizeByPolicies(principal, path, permission, activePolicies)
           : decision(scope, !scope.auditor() && scope.covers(path));
     }
     // Otherwise a superuser could enter a closed tenant by issuing itself the ID of one of its workloads.
@@ -218,21 +218,21 @@ public final class Authorizer {
         && tenants.isClosedToOperators(cipher ? TENANTS + principal.tenant() + "/" + path : path)) {
       return new AuthorizationDecision.Denied(SYSTEM_ISSUER, false);
     }
-    return byPolicies(principal, path, wanted, inForce);
+    return authorizeByPolicies(principal, path, permission, activePolicies);
   }
 
   /** The decision for a superuser on the path of a secret or an operation. */
-  private AuthorizationDecision operator(String path) {
+  private AuthorizationDecision authorizeSuperuser(String path) {
     return tenants.isClosedToOperators(path)
         ? new AuthorizationDecision.Denied("the tenant is closed to operators, and there is no grant", false)
         : allowed(Role.SUPERUSER);
   }
 
-  private static AuthorizationDecision byPolicies(Principal principal, String path, Permission wanted,
-      PolicyLookup inForce) {
-    return inForce.allowing(principal.toString(), path, wanted)
+  private static AuthorizationDecision authorizeByPolicies(Principal principal, String path, Permission permission,
+      PolicyLookup activePolicies) {
+    return activePolicies.allowing(principal.toString(), path, permission)
         .<AuthorizationDecision>map(policy -> new AuthorizationDecision.Allowed(policy.toString()))
-        .orElseGet(() -> new AuthorizationDecision.Denied("no policy allows " + wanted.word(), false));
+        .orElseGet(() -> new AuthorizationDecision.Denied("no policy allows " + permission.word(), false));
   }
 
   private static AuthorizationDecision allowed(Role role) {

@@ -42,7 +42,7 @@ public record Credential(SpiffeId id, Method method, String tenant, @Nullable Lo
   @FunctionalInterface
   public interface Validity {
     /** Why the credential is no longer valid in this node's current state; empty if it is. */
-    Optional<String> whyInvalid() throws TenantClosedException;
+    Optional<String> invalidReason() throws TenantClosedException;
 
     /** The record that a revocation changes, as this node has it; empty if the credential cannot be revoked. */
     default Optional<Revision> revision() {

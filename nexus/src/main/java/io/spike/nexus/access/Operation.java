@@ -6,7 +6,7 @@ import static io.spike.nexus.access.Operation.Scoped.PILOT;
 import static io.spike.nexus.access.Operation.Scoped.PILOT_AND_AUDITOR;
 import static io.spike.nexus.access.Operation.Trait.AS_OF;
 import static io.spike.nexus.access.Operation.Trait.ONE_SECRET;
-import static io.spike.nexus.access.Operation.Trait.PARTS;
+import static io.spike.nexus.access.Operation.Trait.NESTED_SCOPES;
 import static io.spike.nexus.access.Operation.Trait.UNRECORDED;
 import static io.spike.nexus.access.Operation.Trait.VALUES;
 import static io.spike.nexus.access.RequiredPermissions.policy;
@@ -36,15 +36,15 @@ public enum Operation {
   /** Permanently remove the values of versions. */
   SECRET_DESTROY("secret destroy", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** List all paths. */
-  SECRET_LIST("secret list", policy(Permission.LIST), PILOT, PARTS, AS_OF),
+  SECRET_LIST("secret list", policy(Permission.LIST), PILOT, NESTED_SCOPES, AS_OF),
   /** List the paths that the caller may see; each is authorized separately. */
   SECRET_NAMES("secret names", RequiredPermissions.NOTHING, AS_OTHERS, AS_OF),
   /** Read version numbers and timestamps. */
   SECRET_METADATA("secret metadata", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, ONE_SECRET, AS_OF),
   /** Update a secret's metadata: custom metadata, limits and version expiry. */
-  SECRET_TERMS("secret terms", policy(Permission.WRITE), PILOT, ONE_SECRET),
+  SECRET_METADATA_UPDATE("secret terms", policy(Permission.WRITE), PILOT, ONE_SECRET),
   /** Update the metadata defaults for all secrets of a tenant. */
-  TENANT_TERMS("tenant terms", policy(Permission.WRITE), PILOT),
+  TENANT_DEFAULTS_UPDATE("tenant terms", policy(Permission.WRITE), PILOT),
   /** Create, change or delete a mount alias. It selects the values that Vault's clients read and write. */
   MOUNT_CHANGE("mount change", role(Role.SUPERUSER), PILOT, VALUES),
   /** List mount aliases with their folders. */
@@ -52,19 +52,19 @@ public enum Operation {
   /** Import a secret version from another deployment. */
   SECRET_IMPORT("secret import", role(Role.SUPERUSER), NOBODY, VALUES),
   /** Create a policy or replace its text. */
-  POLICY_PUT("policy put", policy(Permission.WRITE), PILOT, PARTS),
+  POLICY_PUT("policy put", policy(Permission.WRITE), PILOT, NESTED_SCOPES),
   /** Read a policy. */
-  POLICY_GET("policy get", policy(Permission.READ), PILOT, PARTS, AS_OF),
+  POLICY_GET("policy get", policy(Permission.READ), PILOT, NESTED_SCOPES, AS_OF),
   /** Delete a policy. */
-  POLICY_DELETE("policy delete", policy(Permission.WRITE), PILOT, PARTS),
+  POLICY_DELETE("policy delete", policy(Permission.WRITE), PILOT, NESTED_SCOPES),
   /** Read when a policy was written and deleted, and by whom. */
-  POLICY_HISTORY("policy history", policy(Permission.READ), PILOT, PARTS),
+  POLICY_HISTORY("policy history", policy(Permission.READ), PILOT, NESTED_SCOPES),
   /** List all policies. */
-  POLICY_LIST("policy list", policy(Permission.LIST), PILOT, PARTS, AS_OF),
+  POLICY_LIST("policy list", policy(Permission.LIST), PILOT, NESTED_SCOPES, AS_OF),
   /** Explain whether any identity may perform an action. */
-  POLICY_EXPLAIN("policy explain", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS, AS_OF),
+  POLICY_EXPLAIN("policy explain", policy(Permission.READ, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES, AS_OF),
   /** Check policies for likely mistakes. Responses reveal secret paths. */
-  POLICY_LINT("policy lint", role(Role.SUPERUSER), PILOT, PARTS),
+  POLICY_LINT("policy lint", role(Role.SUPERUSER), PILOT, NESTED_SCOPES),
   /** Encrypt with the cipher key of the caller's tenant. */
   CIPHER_ENCRYPT("cipher encrypt", policy(Permission.EXECUTE), AS_OTHERS),
   /** Decrypt with the cipher keys of the caller's tenant. */
@@ -92,9 +92,9 @@ public enum Operation {
   /** Change limits and labels of a tenant. */
   TENANT_UPDATE("tenant update", role(Role.SUPERUSER), NOBODY),
   /** Change the limits of a scope; for administrators of a wider scope. */
-  TENANT_PART_UPDATE("tenant part update", role(Role.SUPERUSER), PILOT, PARTS),
+  SCOPE_UPDATE("tenant part update", role(Role.SUPERUSER), PILOT, NESTED_SCOPES),
   /** List the limits and usage of a tenant's scopes. */
-  TENANT_PART_LIST("tenant part list", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS),
+  SCOPE_LIST("tenant part list", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES),
   /** Suspend a tenant, rejecting its reads and writes. */
   TENANT_SUSPEND("tenant suspend", role(Role.SUPERUSER), NOBODY),
   /** Resume a suspended tenant. */
@@ -108,7 +108,7 @@ public enum Operation {
   /** List break-glass grants. */
   TENANT_GRANTS("tenant grants", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR),
   /** Restore a tenant's secrets to an earlier state. */
-  TENANT_RESTORE("tenant restore", role(Role.SUPERUSER), PILOT, PARTS, VALUES),
+  TENANT_RESTORE("tenant restore", role(Role.SUPERUSER), PILOT, NESTED_SCOPES, VALUES),
   /** Export a tenant with all its secrets, encrypted for another cluster. */
   TENANT_EXPORT("tenant export", role(Role.SUPERUSER), PILOT, VALUES),
   /** Import a tenant from another cluster. */
@@ -138,9 +138,9 @@ public enum Operation {
   /** Get a signed tree head or one of the cluster's public keys; neither reveals the log's content. */
   CHECKPOINT_READ("checkpoint read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
   /** Get an inclusion proof, with names decrypted, or a consistency proof. */
-  ENTRY_PROVE("entry prove", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS, UNRECORDED),
+  ENTRY_PROVE("entry prove", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES, UNRECORDED),
   /** Read log entries, with names decrypted. */
-  LOG_READ("log read", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, PARTS, UNRECORDED),
+  LOG_READ("log read", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, NESTED_SCOPES, UNRECORDED),
   /** Run an audit query. */
   AUDIT_QUERY("audit query", role(Role.SUPERUSER, Role.AUDITOR), PILOT_AND_AUDITOR, AS_OF),
   /** Get a token for an authenticated identity. */
@@ -158,7 +158,7 @@ public enum Operation {
   /** Renew or revoke a token that the caller holds. */
   TOKEN_CHANGE("token change", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read what an API offers, and the caller's own capabilities. */
-  OFFER_READ("offer read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
+  CAPABILITIES_READ("offer read", RequiredPermissions.NOTHING, AS_OTHERS, UNRECORDED),
   /** Watch for changes; each change is authorized separately. */
   WATCH("watch", RequiredPermissions.NOTHING, AS_OTHERS),
   /** Read one node's state. */
@@ -187,7 +187,7 @@ public enum Operation {
      * Available to callers scoped to less than a tenant, because its service enforces {@link Scope#covers}. Implied by
      * {@code ONE_SECRET}.
      */
-    PARTS,
+    NESTED_SCOPES,
     /** Can be requested as of an earlier time. */
     AS_OF,
     /**
@@ -205,22 +205,22 @@ public enum Operation {
   private final String word;
   private final RequiredPermissions needs;
   private final Scoped scoped;
-  private final boolean ofOneSecret;
-  private final boolean ofParts;
+  private final boolean targetsOneSecret;
+  private final boolean allowsNestedScopes;
   private final boolean asOf;
   private final boolean recorded;
-  private final boolean ofValues;
+  private final boolean accessesValues;
 
   Operation(String word, RequiredPermissions needs, Scoped scoped, Trait... traits) {
     this.word = word;
     this.needs = needs;
     this.scoped = scoped;
     Set<Trait> all = Set.of(traits);
-    this.ofOneSecret = all.contains(ONE_SECRET);
-    this.ofParts = ofOneSecret || all.contains(PARTS);
+    this.targetsOneSecret = all.contains(ONE_SECRET);
+    this.allowsNestedScopes = targetsOneSecret || all.contains(NESTED_SCOPES);
     this.asOf = all.contains(AS_OF);
     this.recorded = !all.contains(UNRECORDED);
-    this.ofValues = all.contains(VALUES);
+    this.accessesValues = all.contains(VALUES);
   }
 
   /**
@@ -245,46 +245,46 @@ public enum Operation {
   }
 
   /** Whether it is rejected while the tenant is not serving. Administration and auditing are not. */
-  boolean needsTenantToServe() {
+  boolean requiresActiveTenant() {
     return needs.permission() != null;
   }
 
   /** Whether it is routine work that goes through the fair queue. Operator and audit requests bypass the queue. */
-  public boolean takesTurns() {
+  public boolean usesFairQueue() {
     return needs.permission() != null || this == SECRET_NAMES;
   }
 
   /** Whether an overloaded node may drop the response and let the client retry: it is routine, read-only work. */
   public boolean maySkipResponse() {
-    return takesTurns() && needs.permission() != Permission.WRITE && needs.permission() != Permission.PUT;
+    return usesFairQueue() && needs.permission() != Permission.WRITE && needs.permission() != Permission.PUT;
   }
 
-  boolean isOfOneSecret() {
-    return ofOneSecret;
+  boolean targetsOneSecret() {
+    return targetsOneSecret;
   }
 
   /** Whether its resource is a path among a tenant's secrets. */
-  boolean isOfSecrets() {
-    return ofOneSecret || this == SECRET_LIST || this == TENANT_TERMS;
+  boolean targetsSecretPath() {
+    return targetsOneSecret || this == SECRET_LIST || this == TENANT_DEFAULTS_UPDATE;
   }
 
   /** Whether a superuser needs a grant for it in a tenant that is closed to operators. */
-  boolean isOfValues() {
-    return ofValues;
+  boolean accessesValues() {
+    return accessesValues;
   }
 
   /** Whether the pilot or auditor of a scope smaller than a tenant may request it. */
-  boolean isOfParts() {
-    return ofParts;
+  boolean allowsNestedScopes() {
+    return allowsNestedScopes;
   }
 
   /** Whether it can be requested as of an earlier time. */
-  public boolean asOfAnyTime() {
+  public boolean supportsAsOf() {
     return asOf;
   }
 
   /** Whether every authorized request gets an access record. */
-  public boolean recorded() {
+  public boolean isRecorded() {
     return recorded;
   }
 

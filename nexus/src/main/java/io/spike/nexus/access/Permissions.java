@@ -40,14 +40,14 @@ public final class Permissions {
   }
 
   /** Authorizes the access on {@code view} and returns the caller for the audit record. */
-  public Caller on(LogState view) throws DeniedException, TenantClosedException {
+  public Caller authorize(LogState view) throws DeniedException, TenantClosedException {
     requireValidCredential();
     return caller(authorizer.authorize(access, view));
   }
 
   /** Throws if the caller's token has expired or, in this node's current state, was revoked. */
   public void requireValidCredential() throws DeniedException, TenantClosedException {
-    Optional<String> reason = access.principal().credential().validity().whyInvalid();
+    Optional<String> reason = access.principal().credential().validity().invalidReason();
     if (reason.isPresent()) {
       throw invalidToken(reason.get());
     }
@@ -67,12 +67,12 @@ public final class Permissions {
    * Whether {@code state} also allows the caller {@code other} on {@code resource}; decides what else a response may
    * include.
    */
-  public boolean allow(Operation other, String resource, LogState state) {
-    return allowing(other, resource, state).isPresent();
+  public boolean allows(Operation other, String resource, LogState state) {
+    return allowingRule(other, resource, state).isPresent();
   }
 
   /** The role or policy by which {@code state} also allows the caller {@code other}, if any. */
-  public Optional<String> allowing(Operation other, String resource, LogState state) {
+  public Optional<String> allowingRule(Operation other, String resource, LogState state) {
     return authorizer.authorize(new Access(access.principal(), other, resource),
         state) instanceof AuthorizationDecision.Allowed(String rule)
             ? Optional.of(rule)

@@ -39,14 +39,14 @@ public final class Principal {
     SpiffeId id = credential.id();
     @Nullable
     Scope scope = trustRoots.belowScopes(id).map(Scope::of).orElse(null);
-    return new Principal(credential, trustRoots.of(id), scope, scope == null ? named(id.path()) : scope.tenant());
+    return new Principal(credential, trustRoots.of(id), scope, scope == null ? tenantInPath(id.path()) : scope.tenant());
   }
 
   /**
    * The tenant named at the start of an ID's path: {@code /tenant/<t>/...}, or that of a scoped pilot under any trust
    * root.
    */
-  private static String named(String path) {
+  private static String tenantInPath(String path) {
     int start = path.startsWith(WORKLOADS) ? WORKLOADS.length() : path.startsWith(PILOTS) ? PILOTS.length() : 0;
     int end = path.indexOf('/', start);
     return start == 0 ? "" : path.substring(start, end < 0 ? path.length() : end);

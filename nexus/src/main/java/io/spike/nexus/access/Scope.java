@@ -46,23 +46,23 @@ public record Scope(String path, boolean auditor) {
   }
 
   /** The prefix relative to the tenant; empty for a whole tenant. */
-  public String inner() {
-    return isPart() ? root().substring(TENANTS.length() + tenant().length() + 1) : "";
+  public String prefixInTenant() {
+    return isNested() ? root().substring(TENANTS.length() + tenant().length() + 1) : "";
   }
 
   /** Whether it is smaller than a tenant. */
-  public boolean isPart() {
+  public boolean isNested() {
     return path.length() > TENANTS.length() + tenant().length();
   }
 
   /** Whether its tenant name is valid. */
-  boolean isOfTenant() {
+  boolean hasValidTenant() {
     return TenantPath.NAME.matcher(tenant()).matches();
   }
 
   /** Whether it contains {@code secret}, a path as sent. */
   public boolean covers(String secret) {
-    return isOfTenant() && secret.startsWith(root()) && secret.length() > TENANTS.length() + tenant().length() + 1;
+    return hasValidTenant() && secret.startsWith(root()) && secret.length() > TENANTS.length() + tenant().length() + 1;
   }
 
   /** The form used in the audit trail. */

@@ -11,36 +11,36 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An allowed write needs no separate record, because its entry names the caller and the rule. A denial is its own
  * entry, committed before the response; see {@link Denials} for flood control and sealed nodes. A read of a {@linkplain
- * io.spike.nexus.access.Operation#recorded() recorded} operation is journaled to this node's disk before the response
+ * io.spike.nexus.access.Operation#isRecorded() recorded} operation is journaled to this node's disk before the response
  * is sent, and reaches the log shortly afterwards. Paths never appear in the operational log.
  */
 public final class Audit {
 
   private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
 
-  private final Ledger denials;
-  private final Responses answers;
+  private final DenialLog denials;
+  private final AccessLog accessLog;
 
   /** Where denials are recorded. */
   @FunctionalInterface
-  public interface Ledger {
+  public interface DenialLog {
     /** Returns once the denial is recorded or counted; throws if it cannot be. */
-    void of(DeniedException denial, String request, Instant deadline) throws Exception;
+    void record(DeniedException denial, String requestId, Instant deadline) throws Exception;
   }
 
   /** Where access records are kept. */
   @FunctionalInterface
-  public interface Responses {
+  public interface AccessLog {
     /**
      * Returns once the record is on this node's disk, or at once if the cluster is not initialized; throws if it cannot
      * be stored.
      */
-    void keep(Answer answer) throws Exception;
+    void append(AccessEvent event) throws Exception;
   }
 
-  public Audit(Ledger denials, Responses answers) {
+  public Audit(DenialLog denials, AccessLog accessLog) {
     this.denials = denials;
-    this.answers = answers;
+    this.accessLog = accessLog;
   }
 
   /** An access was allowed and is about to be carried out. */
@@ -52,18 +52,18 @@ public final class Audit {
    * Records a denial. Returns once it is recorded or counted. If this throws, the denial must not be reported to the
    * caller.
    *
-   * @param request the ID of the denied request
+   * @param requestId the ID of the denied request
    */
-  public void denied(DeniedException denial, String request, Instant deadline) throws Exception {
+  public void denied(DeniedException denial, String requestId, Instant deadline) throws Exception {
     LOG.debug("{}", denial.getMessage());
-    denials.of(denial, request, deadline);
+    denials.record(denial, requestId, deadline);
   }
 
   /**
    * Returns once the access record is certain to reach the log, if there is one. If this throws, the response must not
    * be sent.
    */
-  public void answered(Answer answer) throws Exception {
-    answers.keep(answer);
+  public void answered(AccessEvent event) throws Exception {
+    accessLog.append(event);
   }
 }

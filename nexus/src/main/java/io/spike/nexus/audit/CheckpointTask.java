@@ -28,8 +28,8 @@ public final class CheckpointTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointTask.class);
   private static final Duration TICK = Duration.ofMillis(200);
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
-  private static final Duration RECORD = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -43,30 +43,30 @@ public final class CheckpointTask implements AutoCloseable {
     this.raft = raft;
     this.clock = clock;
     this.self = new Caller(self, "the log has grown", "");
-    this.running = PeriodicTask.of("checkpoints", TICK, this::look).when(RunCondition.ofLeaderWithKeys(store, raft))
-        .afterFailure(AFTER_FAILURE).start();
+    this.running = PeriodicTask.of("checkpoints", TICK, this::tick).when(RunCondition.ofLeaderWithKeys(store, raft))
+        .afterFailure(RETRY_DELAY).start();
   }
 
-  private Duration look() throws Exception {
+  private Duration tick() throws Exception {
     LogState state = store.state();
     LogHead head = store.log().head();
-    if (!CheckpointDecider.coversMore(head.size(), state.sequence(), this::isOfLogItself)) {
+    if (!CheckpointDecider.coversMore(head.size(), state.sequence(), this::isLogMaintenance)) {
       return TICK;
     }
-    long early = head.time() + CheckpointDecider.INTERVAL - Math.max(Clocks.nanos(clock), state.logTime());
-    if (head.size() > 0 && early > 0) {
-      return Duration.ofNanos(Math.min(early, CheckpointDecider.INTERVAL));
+    long remaining = head.time() + CheckpointDecider.INTERVAL - Math.max(Clocks.nanos(clock), state.logTime());
+    if (head.size() > 0 && remaining > 0) {
+      return Duration.ofNanos(Math.min(remaining, CheckpointDecider.INTERVAL));
     }
     record();
     return TICK;
   }
 
-  private boolean isOfLogItself(long sequence) {
+  private boolean isLogMaintenance(long sequence) {
     return store.log().entry(sequence).map(Entry::event).filter(e -> e.kind().subject() == Subject.LOG).isPresent();
   }
 
   private void record() throws Exception {
-    Instant deadline = Instant.now().plus(RECORD);
+    Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
     switch (Outcome.decode(Await.on(raft.submit(store.control().checkpoint(self), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         LOG.debug("signed a checkpoint at position {}.{}", accepted.clusterEpoch(), accepted.sequence());

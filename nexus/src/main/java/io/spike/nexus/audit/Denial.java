@@ -25,12 +25,12 @@ record Denial(String request, Caller caller, String operation, String resource, 
   private static final int REQUEST_BYTES = 16;
   private static final Pattern TENANT_ROOT = Pattern.compile("tenants/" + TenantPath.NAME.pattern() + "/");
 
-  static Denial of(Caller caller, String operation, String resource, String denied, long at) {
-    return new Denial(newRequest() + " " + denied, caller, operation, resource, 1, at, at);
+  static Denial of(Caller caller, String operation, String resource, String deniedRequestId, long at) {
+    return new Denial(newRequest() + " " + deniedRequestId, caller, operation, resource, 1, at, at);
   }
 
   /** The ID of the denied request, or of the last of several; empty if unknown. */
-  String denied() {
+  String deniedRequestId() {
     return request.substring(Math.min(request.length(), 2 * REQUEST_BYTES + 1));
   }
 
@@ -46,14 +46,14 @@ record Denial(String request, Caller caller, String operation, String resource, 
   }
 
   Denial presentedBy(String presenter) {
-    return by(new Caller(caller.spiffeId(), caller.policy(), caller.address(), presenter, caller.login()));
+    return withCaller(new Caller(caller.spiffeId(), caller.policy(), caller.address(), presenter, caller.login()));
   }
 
   Denial withLogin(String login) {
-    return by(new Caller(caller.spiffeId(), caller.policy(), caller.address(), caller.presenter(), login));
+    return withCaller(new Caller(caller.spiffeId(), caller.policy(), caller.address(), caller.presenter(), login));
   }
 
-  private Denial by(Caller other) {
+  private Denial withCaller(Caller other) {
     return new Denial(request, other, operation, resource, count, first, last);
   }
 
@@ -73,9 +73,9 @@ record Denial(String request, Caller caller, String operation, String resource, 
   }
 
   /** Merges two denials with the same {@link #key} under a new ID. */
-  Denial and(Denial other) {
+  Denial merge(Denial other) {
     Denial newest = other.last >= last ? other : this;
-    return new Denial(newRequest() + " " + newest.denied(), caller, operation, resource,
+    return new Denial(newRequest() + " " + newest.deniedRequestId(), caller, operation, resource,
         (int) Math.min(Integer.MAX_VALUE, (long) count + other.count),
         Math.min(first, other.first), Math.max(last, other.last));
   }

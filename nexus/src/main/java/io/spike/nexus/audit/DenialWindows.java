@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class DenialWindows {
 
   /** How many denials per caller and second are recorded individually. */
-  static final int SINGLE = 10;
+  static final int MAX_INDIVIDUAL = 10;
   /** How many callers are tracked separately; {@link Overflows#ANY_CALLER} quotes this number. */
   static final int MAX_CALLERS = 1000;
   /** Distinct aggregates of one caller between two flushes. */
@@ -54,11 +54,11 @@ final class DenialWindows {
     private final Map<Denial.Key, Denial> pathless = new LinkedHashMap<>();
 
     /** Also true if the clock was set back, which would otherwise extend the window by the length of the step. */
-    boolean isOver(long now) {
+    boolean isExpired(long now) {
       return Math.abs(now - begin) >= SECOND;
     }
 
-    Stream<Denial> folds() {
+    Stream<Denial> aggregates() {
       return Stream.of(aggregates, overflows, pathless).flatMap(folds -> folds.values().stream());
     }
   }
@@ -72,16 +72,16 @@ final class DenialWindows {
   synchronized boolean admit(Denial denial) {
     Window window = window(denial);
     if (window != null) {
-      if (window.isOver(denial.last())) {
+      if (window.isExpired(denial.last())) {
         window.begin = denial.last();
         window.recorded = 0;
       }
-      if (window.recorded < SINGLE) {
+      if (window.recorded < MAX_INDIVIDUAL) {
         window.recorded++;
         return true;
       }
     }
-    fold(denial);
+    aggregate(denial);
     return false;
   }
 
@@ -91,7 +91,7 @@ final class DenialWindows {
     return windows.size() < MAX_CALLERS ? windows.computeIfAbsent(caller, _ -> new Window()) : windows.get(caller);
   }
 
-  private void fold(Denial denial) {
+  private void aggregate(Denial denial) {
     Window window = denial.caller().equals(others) ? null : window(denial);
     if (window == null) {
       add(windows.computeIfAbsent(Source.of(others), _ -> new Window()).pathless, denial.overflow(others, ""));
@@ -126,18 +126,18 @@ final class DenialWindows {
 
   private void add(Map<Denial.Key, Denial> folds, Denial denial) {
     pending += folds.containsKey(denial.key()) ? 0 : 1;
-    folds.merge(denial.key(), denial, Denial::and);
+    folds.merge(denial.key(), denial, Denial::merge);
   }
 
   /** The aggregates so far, without resetting them. */
-  synchronized List<Denial> folds() {
-    return windows.values().stream().flatMap(Window::folds).toList();
+  synchronized List<Denial> aggregates() {
+    return windows.values().stream().flatMap(Window::aggregates).toList();
   }
 
   /** Returns and resets the aggregates; forgets callers with no denial in the last second. */
-  synchronized List<Denial> takeFolds(long now) {
-    List<Denial> folds = folds();
-    windows.values().removeIf(window -> window.folds().findAny().isEmpty() && window.isOver(now));
+  synchronized List<Denial> takeAggregates(long now) {
+    List<Denial> folds = aggregates();
+    windows.values().removeIf(window -> window.aggregates().findAny().isEmpty() && window.isExpired(now));
     for (Window window : windows.values()) {
       window.aggregates.clear();
       window.overflows.clear();
@@ -148,23 +148,23 @@ final class DenialWindows {
   }
 
   /**
-   * Writes all aggregates. Once {@code written} returns false, that one and the rest are kept for the next flush.
+   * Writes all aggregates. Once {@code write} returns false, that one and the rest are kept for the next flush.
    *
    * @return whether all were written
    */
-  boolean flush(long now, Predicate<Denial> written) {
-    boolean goesOn = true;
-    for (Denial fold : takeFolds(now)) {
-      goesOn = goesOn && written.test(fold);
-      if (!goesOn) {
-        putBack(fold);
+  boolean flush(long now, Predicate<Denial> write) {
+    boolean succeeded = true;
+    for (Denial aggregate : takeAggregates(now)) {
+      succeeded = succeeded && write.test(aggregate);
+      if (!succeeded) {
+        putBack(aggregate);
       }
     }
-    return goesOn;
+    return succeeded;
   }
 
   /** Keeps an aggregate or single denial that could not be written, for the next flush. */
   synchronized void putBack(Denial unwritten) {
-    fold(unwritten);
+    aggregate(unwritten);
   }
 }

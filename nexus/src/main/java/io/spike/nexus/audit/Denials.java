@@ -31,12 +31,12 @@ import org.slf4j.LoggerFactory;
  * <p>While there is no key to encrypt them, all denials are aggregated within the same bounds, saved to this node's
  * disk within a second, and written to the log once there is a key.
  */
-public final class Denials implements Audit.Ledger, AutoCloseable {
+public final class Denials implements Audit.DenialLog, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Denials.class);
-  private static final Duration FOLD_EVERY = Duration.ofSeconds(1);
-  private static final Duration FOLD_DEADLINE = Duration.ofSeconds(5);
-  private static final Duration CLOSE_DEADLINE = Duration.ofSeconds(2);
+  private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
   private static final int MAX_PATH = 500;
   private static final int SYSTEM = 0;
 
@@ -45,8 +45,8 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   private final String node;
   private final InstantSource clock;
   private final DenialWindows windows;
-  private final PendingDenials kept;
-  private final RunningTask folding;
+  private final PendingDenials pending;
+  private final RunningTask flusher;
   private volatile boolean closed;
 
   /**
@@ -63,15 +63,15 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     this.clock = clock;
     this.node = node;
     this.windows = new DenialWindows(self);
-    this.kept = new PendingDenials(directory, store.accesses());
-    this.folding = PeriodicTask.every("denials", FOLD_EVERY, this::fold).start();
+    this.pending = new PendingDenials(directory, store.accesses());
+    this.flusher = PeriodicTask.every("denials", FLUSH_INTERVAL, this::tick).start();
   }
 
   /** Returns once the denial is recorded or aggregated. */
   @Override
-  public void of(DeniedException denial, String request, Instant deadline) throws Exception {
+  public void record(DeniedException denial, String request, Instant deadline) throws Exception {
     long now = Clocks.nanos(clock);
-    Denial one = Denial.of(denial.caller(), denial.access().operation().word(), cut(denial.access().resource()),
+    Denial one = Denial.of(denial.caller(), denial.access().operation().word(), truncate(denial.access().resource()),
         request,
         now);
     if (!windows.admit(one)) {
@@ -82,19 +82,19 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     } catch (SealedException _) {
       windows.putBack(one);
     } catch (RefusedException e) {
-      if (!takesNoneYet(e.refusal())) {
+      if (!isTemporary(e.refusal())) {
         throw e;
       }
       windows.putBack(one);
     }
   }
 
-  private static boolean takesNoneYet(Refusal refusal) {
+  private static boolean isTemporary(Refusal refusal) {
     return refusal instanceof Refusal.ClusterSealed || refusal instanceof Refusal.NotReady;
   }
 
   /** Truncates the resource, which may stay in memory for a long time. */
-  private static String cut(String resource) {
+  private static String truncate(String resource) {
     return resource.length() > MAX_PATH ? resource.substring(0, MAX_PATH) : resource;
   }
 
@@ -102,68 +102,68 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
    * If the resource's tenant is sealed, records the denial in the system tenant so that it does not block later ones.
    */
   private void commit(Denial denial, Instant deadline) throws Exception {
-    Place place = place(denial);
+    Destination destination = destination(denial);
     try {
-      commit(denial, place, deadline);
+      commit(denial, destination, deadline);
     } catch (SealedException e) {
-      if (place.tenant == SYSTEM || !store.unsealing().isUnsealed()) {
+      if (destination.tenant == SYSTEM || !store.unsealing().isUnsealed()) {
         throw e;
       }
-      commit(denial, new Place(SYSTEM, denial.resource()), deadline);
+      commit(denial, new Destination(SYSTEM, denial.resource()), deadline);
     }
   }
 
-  private void commit(Denial denial, Place place, Instant deadline) throws Exception {
-    Mutation mutation = new DenialMutation(place.path, denial.operation(), denial.denied(),
+  private void commit(Denial denial, Destination destination, Instant deadline) throws Exception {
+    Mutation mutation = new DenialMutation(destination.path, denial.operation(), denial.deniedRequestId(),
         new AuditEvent.AccessDenied(node, denial.count(), denial.first(), denial.last()));
     Caller caller = denial.caller();
-    writer.write(denial.request(), List.of(mutation), deadline, _ -> new Writer.Authorized(place.tenant, caller));
+    writer.write(denial.request(), List.of(mutation), deadline, _ -> new Writer.Authorized(destination.tenant, caller));
     LOG.info("denied {} to {}: {}, {} times", denial.operation(), caller.spiffeId(), caller.policy(),
         denial.count());
   }
 
-  private record Place(int tenant, String path) {}
+  private record Destination(int tenant, String path) {}
 
   /** The tenant whose audit trail gets the denial; the system tenant if the resource names no existing tenant. */
-  private Place place(Denial denial) {
+  private Destination destination(Denial denial) {
     String root = denial.tenantRoot();
     // The lookup also fails fast on a node without keys; an uninitialized one would otherwise wait for a feature level.
     Optional<Integer> tenant = store.tenants().number(root.isEmpty() ? "" : root.split("/", -1)[1]);
-    return tenant.map(number -> new Place(number, denial.resource().substring(root.length())))
-        .orElseGet(() -> new Place(SYSTEM, denial.resource()));
+    return tenant.map(number -> new Destination(number, denial.resource().substring(root.length())))
+        .orElseGet(() -> new Destination(SYSTEM, denial.resource()));
   }
 
-  private void fold() {
+  private void tick() {
     if (store.unsealing().isUnsealed()) {
-      record();
+      flush();
     } else {
-      keep();
+      savePending();
     }
   }
 
-  private void record() {
-    bringLeft();
+  private void flush() {
+    recordLeftovers();
     forgetRecorded();
     if (!closed) {
-      if (windows.flush(Clocks.nanos(clock), folded -> !closed && written(folded, FOLD_DEADLINE))) {
+      if (windows.flush(Clocks.nanos(clock), aggregate -> !closed && tryWrite(aggregate, FLUSH_TIMEOUT))) {
         forgetRecorded();
       } else {
         // The log may be unavailable for long, and a crash must not lose what accumulates meanwhile.
-        keep();
+        savePending();
       }
     }
   }
 
   /** The file must match what is tried next, because after a crash denials are deduplicated by their IDs. */
   private void forgetRecorded() {
-    if (kept.any()) {
-      keep();
+    if (pending.hasSaved()) {
+      savePending();
     }
   }
 
-  private void keep() {
+  private void savePending() {
     try {
-      kept.keep(windows.folds());
+      pending.save(windows.aggregates());
     } catch (SealedException e) {
       LOG.debug("cannot save pending denials: the cluster is not initialized", e);
     } catch (IOException | RuntimeException e) {
@@ -171,9 +171,9 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     }
   }
 
-  private void bringLeft() {
+  private void recordLeftovers() {
     try {
-      kept.bringLeft(denial -> written(denial, FOLD_DEADLINE));
+      pending.recordLeftovers(denial -> tryWrite(denial, FLUSH_TIMEOUT));
     } catch (SealedException e) {
       LOG.debug("denials from a previous run will be recorded after unsealing", e);
     } catch (IOException | RuntimeException e) {
@@ -181,20 +181,20 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
     }
   }
 
-  private boolean written(Denial folded, Duration limit) {
+  private boolean tryWrite(Denial aggregate, Duration limit) {
     try {
-      commit(folded, clock.instant().plus(limit));
+      commit(aggregate, clock.instant().plus(limit));
       return true;
     } catch (RefusedException e) {
-      if (takesNoneYet(e.refusal())) {
+      if (isTemporary(e.refusal())) {
         return false;
       }
       // It can never succeed, and would block later denials.
-      LOG.error("{} denials for {} will be missing from the audit log: {}", folded.count(), folded.caller().spiffeId(),
+      LOG.error("{} denials for {} will be missing from the audit log: {}", aggregate.count(), aggregate.caller().spiffeId(),
           e.getMessage());
       return true;
     } catch (Exception e) {
-      LOG.warn("{} denials for {} are not recorded yet: {}", folded.count(), folded.caller().spiffeId(),
+      LOG.warn("{} denials for {} are not recorded yet: {}", aggregate.count(), aggregate.caller().spiffeId(),
           e.getMessage());
       return false;
     }
@@ -204,13 +204,13 @@ public final class Denials implements Audit.Ledger, AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    if (!folding.stop()) {
+    if (!flusher.stop()) {
       return;
     }
     if (store.unsealing().isUnsealed()) {
-      Instant end = clock.instant().plus(CLOSE_DEADLINE);
-      windows.flush(Clocks.nanos(clock), folded -> clock.instant().isBefore(end) && written(folded, CLOSE_DEADLINE));
+      Instant end = clock.instant().plus(CLOSE_TIMEOUT);
+      windows.flush(Clocks.nanos(clock), aggregate -> clock.instant().isBefore(end) && tryWrite(aggregate, CLOSE_TIMEOUT));
     }
-    keep();
+    savePending();
   }
 }

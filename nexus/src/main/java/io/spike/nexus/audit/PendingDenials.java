@@ -31,19 +31,19 @@ final class PendingDenials {
   private static final String SUFFIX = ".denials";
 
   private final Accesses accesses;
-  private final Path own;
-  private final Deque<Path> left = new ArrayDeque<>();
-  private List<Denial> kept = List.of();
+  private final Path ownFile;
+  private final Deque<Path> leftovers = new ArrayDeque<>();
+  private List<Denial> saved = List.of();
 
   /** Uses {@code directory}, creating it if needed. */
   PendingDenials(Path directory, Accesses accesses) throws IOException {
     this.accesses = accesses;
-    this.own = directory.resolve(UUID.randomUUID() + SUFFIX);
+    this.ownFile = directory.resolve(UUID.randomUUID() + SUFFIX);
     Files.createDirectories(directory);
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, "*" + SUFFIX + "*")) {
       for (Path file : found) {
         if (file.toString().endsWith(SUFFIX)) {
-          left.add(file);
+          leftovers.add(file);
         } else {
           // A partial write from a crashed process; the file it was to replace still exists.
           Files.delete(file);
@@ -53,29 +53,29 @@ final class PendingDenials {
   }
 
   /** Whether any denials from this run are on disk. */
-  boolean any() {
-    return !kept.isEmpty();
+  boolean hasSaved() {
+    return !saved.isEmpty();
   }
 
-  void keep(List<Denial> denials) throws IOException {
-    if (denials.equals(kept)) {
+  void save(List<Denial> denials) throws IOException {
+    if (denials.equals(saved)) {
       return;
     }
     if (denials.isEmpty()) {
-      Files.delete(own);
+      Files.delete(ownFile);
     } else {
-      write(own, denials);
+      write(ownFile, denials);
     }
-    kept = denials;
+    saved = denials;
   }
 
   /**
    * Records the denials of earlier runs. Once {@code recorded} returns false, that one and the rest are kept for next
    * time. The store must be unsealed.
    */
-  void bringLeft(Predicate<Denial> recorded) throws IOException {
-    while (!left.isEmpty()) {
-      Path file = left.getFirst();
+  void recordLeftovers(Predicate<Denial> recorded) throws IOException {
+    while (!leftovers.isEmpty()) {
+      Path file = leftovers.getFirst();
       List<Denial> denials = read(file);
       int done = 0;
       while (done < denials.size() && recorded.test(denials.get(done))) {
@@ -88,24 +88,24 @@ final class PendingDenials {
         return;
       }
       Files.delete(file);
-      left.removeFirst();
+      leftovers.removeFirst();
     }
   }
 
   private void write(Path file, List<Denial> denials) throws IOException {
-    FileTrees.write(file, accesses.encryptToSealTimeKey(encoded(denials)));
+    FileTrees.write(file, accesses.encryptToSealTimeKey(encode(denials)));
   }
 
   private List<Denial> read(Path file) throws IOException {
     try {
-      return decoded(accesses.decryptBySealTimeKey(Files.readAllBytes(file)));
+      return decode(accesses.decryptBySealTimeKey(Files.readAllBytes(file)));
     } catch (DecryptionException e) {
       LOG.error("the denials in {} are missing from the audit log: {}", file, e.getMessage());
       return List.of();
     }
   }
 
-  private static byte[] encoded(List<Denial> denials) throws IOException {
+  private static byte[] encode(List<Denial> denials) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.writeInt(denials.size());
@@ -129,7 +129,7 @@ final class PendingDenials {
     return bytes.toByteArray();
   }
 
-  private static List<Denial> decoded(byte[] bytes) throws IOException {
+  private static List<Denial> decode(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     List<Denial> denials = new ArrayList<>();
     for (int n = in.readInt(); n > 0; n--) {

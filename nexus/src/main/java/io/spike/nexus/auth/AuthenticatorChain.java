@@ -41,7 +41,7 @@ public final class AuthenticatorChain implements Authenticator {
   /** The tenant to which the credential would restrict the caller; empty for none. Validates nothing and never blocks. */
   public String restriction(HttpRequest request) {
     return bearer(request)
-        .map(text -> Tokens.isOne(text) ? tokens.read(text).map(Token::tenant).orElse("") : svids.tenant()).orElse("");
+        .map(text -> Tokens.isToken(text) ? tokens.read(text).map(Token::tenant).orElse("") : svids.tenant()).orElse("");
   }
 
   @Override
@@ -50,7 +50,7 @@ public final class AuthenticatorChain implements Authenticator {
     if (bearer.isEmpty()) {
       return Authenticator.certificate(request).orElseThrow(() -> Failure.NO_CREDENTIALS);
     }
-    Optional<Credential> credential = Tokens.isOne(bearer.get())
+    Optional<Credential> credential = Tokens.isToken(bearer.get())
         ? byToken(bearer.get(), READS.contains(request.method()) || operation.maySkipResponse()
             || operation == Operation.SECRET_PUT)
         : byJwtSvid(bearer.get());
@@ -74,9 +74,9 @@ public final class AuthenticatorChain implements Authenticator {
       return token;
     }
     // Before a rejection, catch up on renewals.
-    if (!isCheckedAgain || whyInvalid(token.get()).isPresent()) {
+    if (!isCheckedAgain || invalidReason(token.get()).isPresent()) {
       tokens.catchUp();
-      Optional<String> reason = whyInvalid(token.get());
+      Optional<String> reason = invalidReason(token.get());
       if (reason.isPresent()) {
         throw RejectedCredentialException.invalidToken(token.get(), reason.get());
       }
@@ -84,9 +84,9 @@ public final class AuthenticatorChain implements Authenticator {
     return token;
   }
 
-  private static Optional<String> whyInvalid(Credential token) {
+  private static Optional<String> invalidReason(Credential token) {
     try {
-      return token.validity().whyInvalid();
+      return token.validity().invalidReason();
     } catch (TenantClosedException _) {
       // Authorization throws this again, and records the attempt.
       return Optional.empty();

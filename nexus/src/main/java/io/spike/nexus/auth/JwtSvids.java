@@ -22,7 +22,7 @@ public record JwtSvids(SvidSource source, String audience, String tenant) {
   }
 
   /** Whether a JWT claims to be a JWT-SVID. */
-  public static boolean looksLikeOne(String jwt) {
+  public static boolean isJwtSvid(String jwt) {
     return UnverifiedJwt.subject(jwt).filter(subject -> subject.startsWith("spiffe://")).isPresent();
   }
 

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 record BackupCatalog(BackupTarget target, String prefix, int keep) {
 
   private static final String SUFFIX = ".backup";
-  private static final String PROVEN = ".proven";
+  private static final String VERIFIED_SUFFIX = ".proven";
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
       .withZone(ZoneOffset.UTC);
   private static final Comparator<Named> BY_POSITION = Comparator
@@ -33,44 +33,44 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
 
   /** Verifies a backup read back from the target. */
   @FunctionalInterface
-  interface Proof {
+  interface Verifier {
 
-    /** Closes {@code kept}; throws if it is not a valid backup. */
-    void prove(InputStream kept) throws IOException;
+    /** Closes {@code copy}; throws if it is not a valid backup. */
+    void verify(InputStream copy) throws IOException;
   }
 
   /** The verified backups that are not dated after {@code now}. */
-  ProvenBackups list(Instant now) throws IOException, InterruptedException {
-    return new ProvenBackups(proven(target.list(prefix)).stream()
-        .flatMap(name -> time(name).map(time -> new ProvenBackups.Entry(time, position(name))).stream())
+  VerifiedBackups list(Instant now) throws IOException, InterruptedException {
+    return new VerifiedBackups(verified(target.list(prefix)).stream()
+        .flatMap(name -> time(name).map(time -> new VerifiedBackups.Entry(time, position(name))).stream())
         .filter(backup -> !backup.time().isAfter(now)).toList());
   }
 
   /**
    * Uploads a backup and verifies it at the target; only then are older ones deleted.
    *
-   * @param mark an empty file
+   * @param marker an empty file
    * @return the backup's name
    */
-  String add(Instant time, LogPosition position, Path file, Path mark, Proof proof)
+  String add(Instant time, LogPosition position, Path file, Path marker, Verifier verifier)
       throws IOException, InterruptedException {
     String name = prefix + TIME.format(time) + "-" + position + SUFFIX;
     List<String> all = target.list(prefix);
-    List<String> proven = proven(all);
-    List<String> unproven = all.stream()
-        .filter(other -> !other.equals(name) && !proven.contains(other) && !proven.contains(withoutMark(other)))
+    List<String> verified = verified(all);
+    List<String> unverified = all.stream()
+        .filter(other -> !other.equals(name) && !verified.contains(other) && !verified.contains(withoutMarker(other)))
         .toList();
     // Free space for the new backup. If none is verified, keep the last complete attempt until the new one is uploaded.
-    Predicate<String> waits = other -> proven.isEmpty() && other.endsWith(SUFFIX);
-    delete(unproven.stream().filter(waits.negate()).toList());
+    Predicate<String> keepUntilUploaded = other -> verified.isEmpty() && other.endsWith(SUFFIX);
+    delete(unverified.stream().filter(keepUntilUploaded.negate()).toList());
     target.put(name, file);
-    delete(unproven.stream().filter(waits).toList());
-    proof.prove(target.get(name));
-    target.put(name + PROVEN, mark);
+    delete(unverified.stream().filter(keepUntilUploaded).toList());
+    verifier.verify(target.get(name));
+    target.put(name + VERIFIED_SUFFIX, marker);
     // Without writes in between, another backup has the same position. Keep the new one regardless of that one's date.
-    List<String> others = proven(target.list(prefix)).stream().filter(other -> !other.equals(name)).toList();
+    List<String> others = verified(target.list(prefix)).stream().filter(other -> !other.equals(name)).toList();
     for (String old : others.stream().skip(keep - 1L).toList()) {
-      delete(List.of(old, old + PROVEN));
+      delete(List.of(old, old + VERIFIED_SUFFIX));
     }
     target.purge(prefix);
     return name;
@@ -83,13 +83,13 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
   }
 
   /** Newest first. Ignores a marker whose backup another node has deleted. */
-  private List<String> proven(List<String> all) {
-    return all.stream().filter(name -> all.contains(name + PROVEN)).map(name -> new Named(name, position(name)))
+  private List<String> verified(List<String> all) {
+    return all.stream().filter(name -> all.contains(name + VERIFIED_SUFFIX)).map(name -> new Named(name, position(name)))
         .sorted(BY_POSITION.thenComparing(Named::name).reversed()).map(Named::name).toList();
   }
 
-  private static String withoutMark(String name) {
-    return name.endsWith(PROVEN) ? name.substring(0, name.length() - PROVEN.length()) : name;
+  private static String withoutMarker(String name) {
+    return name.endsWith(VERIFIED_SUFFIX) ? name.substring(0, name.length() - VERIFIED_SUFFIX.length()) : name;
   }
 
   private record Named(String name, LogPosition position) {}

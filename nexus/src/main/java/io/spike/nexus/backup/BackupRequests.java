@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class BackupRequests {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRequests.class);
-  private static final Duration ASK_PEERS = Duration.ofSeconds(1);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -56,7 +56,7 @@ public final class BackupRequests {
               + ", which the cluster has not reached; upgrade all nodes to this version");
     }
     try {
-      return saved(call);
+      return spoolBackup(call);
     } catch (IOException e) {
       LOG.error("cannot create a backup for {}: {}", call.principal(), e.toString());
       throw Failure.notReady(Reason.OVERLOADED,
@@ -64,14 +64,14 @@ public final class BackupRequests {
     }
   }
 
-  private Result<Saved> saved(Call call) throws Failure, IOException, InterruptedException {
-    BackupSpool.Spooled made = spool.make(1);
-    LogPosition position = made.backup().position();
+  private Result<Saved> spoolBackup(Call call) throws Failure, IOException, InterruptedException {
+    BackupSpool.Spooled spooled = spool.create(1);
+    LogPosition position = spooled.backup().position();
     LOG.info("sending a backup at position {} to {}", position, call.principal());
     try {
-      return new Result<>(new Saved(Files.size(made.file()), made.last()), position);
+      return new Result<>(new Saved(Files.size(spooled.file()), spooled.openAndDeleteOnClose()), position);
     } catch (IOException e) {
-      made.close();
+      spooled.close();
       throw e;
     }
   }
@@ -82,31 +82,31 @@ public final class BackupRequests {
    * @param proposal the output of {@link LogChunk#encode}
    * @throws Failure if the chunk is invalid or the cluster cannot accept it
    */
-  public LogPosition fill(Call call, byte[] proposal) throws Exception {
-    LogChunk part = LogChunk.decode(proposal)
+  public LogPosition restoreChunk(Call call, byte[] proposal) throws Exception {
+    LogChunk chunk = LogChunk.decode(proposal)
         .orElseThrow(() -> Failure.badRequest("the request body is not a backup chunk"));
-    if (part.number() == 0) {
-      requireAllKnow(call.deadline());
+    if (chunk.number() == 0) {
+      requireAllNodesSupportRestore(call.deadline());
       LOG.warn("{} started restoring a backup into this empty cluster", call.principal());
     }
     switch (Outcome.decode(Await.on(raft.submit(proposal, call.deadline()), call.deadline()))) {
       case Outcome.Accepted accepted -> Await.on(store.log().await(accepted.sequence()), call.deadline());
       case Outcome.Refused(Refusal.NothingNew _, long _, long _) ->
-        throw Failure.of(ErrorCode.ENTITY_EXISTS, "backup chunk " + part.number() + " is out of order");
+        throw Failure.of(ErrorCode.ENTITY_EXISTS, "backup chunk " + chunk.number() + " is out of order");
       case Outcome.Refused _ -> throw Failure.of(ErrorCode.ENTITY_EXISTS, store.state().cluster() == null
           ? "the cluster contains a partial restore of a different backup; resume that restore, or start "
               + "again with empty data directories"
           : "the cluster is not empty; restore the backup into a new cluster that has not been bootstrapped");
     }
-    if (part.isLast()) {
+    if (chunk.isLast()) {
       LOG.warn("restored the cluster from a backup at position {}", store.state().position());
     }
     return store.state().position();
   }
 
   /** A node on an older version would reject what the others accept, and diverge. */
-  private void requireAllKnow(Instant deadline) throws Exception {
-    List<PeerReport> reports = Await.on(raft.peers(ASK_PEERS), deadline);
+  private void requireAllNodesSupportRestore(Instant deadline) throws Exception {
+    List<PeerReport> reports = Await.on(raft.peers(PEER_TIMEOUT), deadline);
     boolean all = reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream().allMatch(
             peer -> peer.reachable() && NodeStatus.decode(peer.status()).featureLevel() >= FeatureLevel.EPOCHS);

@@ -27,12 +27,12 @@ public final class BackupSpool {
 
   private final EventStore store;
   private final Path directory;
-  private final long leftFree;
+  private final long reservedBytes;
 
-  private BackupSpool(EventStore store, Path directory, long leftFree) {
+  private BackupSpool(EventStore store, Path directory, long reservedBytes) {
     this.store = store;
     this.directory = directory;
-    this.leftFree = leftFree;
+    this.reservedBytes = reservedBytes;
   }
 
   /** Deletes files left by a crash, before free disk space is measured. */
@@ -40,17 +40,17 @@ public final class BackupSpool {
     FileTrees.delete(directory);
   }
 
-  /** Creates {@code directory}; backups must leave {@code leftFree} bytes of disk space free. */
-  public static BackupSpool in(Path directory, EventStore store, long leftFree) throws IOException {
+  /** Creates {@code directory}; backups must leave {@code reservedBytes} bytes of disk space free. */
+  public static BackupSpool in(Path directory, EventStore store, long reservedBytes) throws IOException {
     Files.createDirectories(directory);
-    return new BackupSpool(store, directory, leftFree);
+    return new BackupSpool(store, directory, reservedBytes);
   }
 
   /** A backup on disk; the caller deletes {@code file}. */
   record Spooled(Path file, Backup backup) implements AutoCloseable {
 
     /** Opens the backup; closing the stream deletes the file. */
-    InputStream last() throws IOException {
+    InputStream openAndDeleteOnClose() throws IOException {
       return Files.newInputStream(file, StandardOpenOption.READ, StandardOpenOption.DELETE_ON_CLOSE);
     }
 
@@ -63,36 +63,36 @@ public final class BackupSpool {
   /**
    * Backs up the current log, blocking until done.
    *
-   * @param times how many copies of the store the caller will keep here at once
+   * @param copies how many copies of the store the caller will keep here at once
    * @throws Failure not ready, if that would leave too little disk space
    */
-  Spooled make(int times) throws Failure, IOException, InterruptedException {
-    requireRoom(times * store.log().load().map(LogStore.Load::bytes).orElse(0L));
+  Spooled create(int copies) throws Failure, IOException, InterruptedException {
+    requireFreeSpace(copies * store.log().load().map(LogStore.Load::bytes).orElse(0L));
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
-    boolean made = false;
+    boolean created = false;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW),
         BUFFER)) {
       Backup backup = store.backups().write(out);
-      made = true;
+      created = true;
       return new Spooled(file, backup);
     } finally {
-      if (!made) {
+      if (!created) {
         Files.deleteIfExists(file);
       }
     }
   }
 
-  private void requireRoom(long bytes) throws Failure, IOException {
+  private void requireFreeSpace(long bytes) throws Failure, IOException {
     long free = Files.getFileStore(directory).getUsableSpace();
-    if (free - bytes < leftFree) {
+    if (free - bytes < reservedBytes) {
       throw Failure.notReady(Reason.OVERLOADED,
           "not enough disk space: the backup needs " + (bytes >> MIB) + " MiB, but this node has "
-              + (free >> MIB) + " MiB free and must reserve " + (leftFree >> MIB) + " MiB");
+              + (free >> MIB) + " MiB free and must reserve " + (reservedBytes >> MIB) + " MiB");
     }
   }
 
   /** Copies a backup from elsewhere, and closes {@code from}. */
-  Spooled take(InputStream from, Backup backup) throws IOException {
+  Spooled copyFrom(InputStream from, Backup backup) throws IOException {
     Path file = directory.resolve(UUID.randomUUID() + ".backup");
     try (from) {
       Files.copy(from, file);
@@ -111,9 +111,9 @@ public final class BackupSpool {
   }
 
   /** Verifies a backup by restoring it into a temporary store; throws if that fails. */
-  void rehearse(Spooled made) throws IOException {
+  void verifyByRestore(Spooled spooled) throws IOException {
     Path scratch = directory.resolve(UUID.randomUUID().toString());
-    try (InputStream in = Files.newInputStream(made.file)) {
+    try (InputStream in = Files.newInputStream(spooled.file)) {
       Files.createDirectory(scratch);
       store.backups().testRestore(new BufferedInputStream(in, BUFFER), scratch);
     } finally {

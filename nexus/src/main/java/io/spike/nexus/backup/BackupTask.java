@@ -33,14 +33,14 @@ import org.slf4j.LoggerFactory;
 public final class BackupTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
-  private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
   /** How soon a completed rotation, or another node's backup after it, is noticed. */
   private static final Duration POLL = Duration.ofSeconds(5);
   /** The maximum backoff, so that a repaired target is used again within this time. */
-  private static final Duration LONGEST_REST = Duration.ofHours(1);
+  private static final Duration MAX_BACKOFF = Duration.ofHours(1);
   /** The backup, the copy read back from the target, and the store restored from it. */
   private static final int COPIES = 3;
-  private static final Duration ASK_PEERS = Duration.ofSeconds(1);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -48,11 +48,11 @@ public final class BackupTask implements AutoCloseable {
   private final NexusConfig.Backups settings;
   private final Optional<BackupTarget> target;
   private final Duration pause;
-  private final RetrySchedule tries;
+  private final RetrySchedule retries;
   private final RunningTask running;
-  private volatile ProvenBackups backups = ProvenBackups.NONE;
+  private volatile VerifiedBackups backups = VerifiedBackups.NONE;
   private long nextListing = System.nanoTime();
-  private volatile String trouble = "";
+  private volatile String lastError = "";
 
   /** Starts immediately; does nothing if no target is configured. */
   public BackupTask(EventStore store, RaftNode raft, BackupSpool spool, NexusConfig.Backups settings) {
@@ -61,10 +61,10 @@ public final class BackupTask implements AutoCloseable {
     this.spool = spool;
     this.settings = settings;
     this.target = target(settings);
-    this.pause = atMost(LONGEST_PAUSE, settings.interval());
-    this.tries = new RetrySchedule(pause, atMost(LONGEST_REST, settings.interval()), System::nanoTime);
-    Duration first = target.isEmpty() ? PeriodicTask.FOR_EVER : atMost(POLL, pause);
-    this.running = PeriodicTask.of("backups", first, this::look).when(RunCondition.withKeys(store)).afterFailure(pause)
+    this.pause = atMost(MAX_PAUSE, settings.interval());
+    this.retries = new RetrySchedule(pause, atMost(MAX_BACKOFF, settings.interval()), System::nanoTime);
+    Duration first = target.isEmpty() ? PeriodicTask.FOREVER : atMost(POLL, pause);
+    this.running = PeriodicTask.of("backups", first, this::tick).when(RunCondition.withKeys(store)).afterFailure(pause)
         .asHeavy()
         .start();
   }
@@ -74,12 +74,12 @@ public final class BackupTask implements AutoCloseable {
   }
 
   private static Optional<BackupTarget> target(NexusConfig.Backups settings) {
-    String place = settings.target();
-    if (place.isEmpty()) {
+    String location = settings.target();
+    if (location.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(place.startsWith("/")
-        ? new DirectoryTarget(Path.of(place))
+    return Optional.of(location.startsWith("/")
+        ? new DirectoryTarget(Path.of(location))
         : new BucketTarget(settings));
   }
 
@@ -87,52 +87,52 @@ public final class BackupTask implements AutoCloseable {
    * The time of the newest verified backup that valid recovery shards can decrypt; empty if there is none or no target
    * is configured. Never blocks.
    */
-  public Optional<Instant> proven() {
+  public Optional<Instant> lastVerified() {
     return backups.newestRestorable(store.state().cluster());
   }
 
   /** The backup status as a clause; empty if no target is configured. Never blocks. */
   public Optional<String> status() {
-    String told = trouble;
+    String error = lastError;
     return target.map(_ -> backups.describe(store.state().cluster())
-        + (told.isEmpty() ? "" : "; " + told));
+        + (error.isEmpty() ? "" : "; " + error));
   }
 
-  private Duration look() throws Exception {
+  private Duration tick() throws Exception {
     if (target.isEmpty()) {
-      return PeriodicTask.FOR_EVER;
+      return PeriodicTask.FOREVER;
     }
     try {
-      if (proven().isEmpty() || System.nanoTime() - nextListing >= 0) {
+      if (lastVerified().isEmpty() || System.nanoTime() - nextListing >= 0) {
         nextListing = System.nanoTime() + pause.toNanos();
-        look(target.get());
-        trouble = "";
+        tick(target.get());
+        lastError = "";
       }
       return atMost(POLL, pause);
     } catch (IOException | IllegalStateException | Failure e) {
-      trouble = String.valueOf(e.getMessage());
+      lastError = String.valueOf(e.getMessage());
       throw e;
     }
   }
 
-  private void look(BackupTarget place) throws Exception {
+  private void tick(BackupTarget location) throws Exception {
     String prefix = HexFormat.of().formatHex(store.state().initialized().clusterId()).substring(0, 8) + "-";
-    BackupCatalog kept = new BackupCatalog(place, prefix, settings.keep());
-    backups = kept.list(Instant.now());
-    Instant due = proven().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
-    if (Instant.now().isBefore(due) || !store.backups().isSupported() || !isMine()) {
+    BackupCatalog catalog = new BackupCatalog(location, prefix, settings.keep());
+    backups = catalog.list(Instant.now());
+    Instant due = lastVerified().map(time -> time.plus(settings.interval())).orElse(Instant.MIN);
+    if (Instant.now().isBefore(due) || !store.backups().isSupported() || !isBackupNode()) {
       return;
     }
-    tries.run(() -> make(kept));
-    backups = kept.list(Instant.now());
+    retries.run(() -> createBackup(catalog));
+    backups = catalog.list(Instant.now());
   }
 
-  private void make(BackupCatalog kept) throws Exception {
+  private void createBackup(BackupCatalog catalog) throws Exception {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    try (BackupSpool.Spooled made = spool.make(COPIES)) {
-      String name = kept.add(now, made.backup().position(), made.file(), spool.empty(), copy -> {
-        try (BackupSpool.Spooled back = spool.take(copy, made.backup())) {
-          spool.rehearse(back);
+    try (BackupSpool.Spooled spooled = spool.create(COPIES)) {
+      String name = catalog.add(now, spooled.backup().position(), spooled.file(), spool.empty(), copy -> {
+        try (BackupSpool.Spooled readBack = spool.copyFrom(copy, spooled.backup())) {
+          spool.verifyByRestore(readBack);
         }
       });
       LOG.info("backup {} verified", name);
@@ -140,10 +140,10 @@ public final class BackupTask implements AutoCloseable {
   }
 
   /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
-  private boolean isMine() throws Exception {
-    List<PeerReport> able = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS)).stream()
+  private boolean isBackupNode() throws Exception {
+    List<PeerReport> unsealed = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
         .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).seal() == SealState.UNSEALED).toList();
-    return able.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
+    return unsealed.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
         .thenComparing(PeerReport::id)).filter(peer -> peer.id().equals(raft.status().self())).isPresent();
   }
 

@@ -31,12 +31,12 @@ record FilePart(FileChannel file, long begin, long length) {
       private long position = begin;
 
       @Override
-      public int read(byte[] to, int offset, int wanted) throws IOException {
-        if (wanted == 0) {
+      public int read(byte[] to, int offset, int requested) throws IOException {
+        if (requested == 0) {
           return 0;
         }
-        int most = (int) Math.min(wanted, begin + length - position);
-        int read = most == 0 ? -1 : file.read(ByteBuffer.wrap(to, offset, most), position);
+        int count = (int) Math.min(requested, begin + length - position);
+        int read = count == 0 ? -1 : file.read(ByteBuffer.wrap(to, offset, count), position);
         position += Math.max(read, 0);
         return read;
       }

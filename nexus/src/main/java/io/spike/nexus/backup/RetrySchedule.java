@@ -17,11 +17,11 @@ final class RetrySchedule {
   private @Nullable Exception failure;
 
   /**
-   * @param longest the maximum pause
+   * @param max the maximum pause
    * @param nanos a clock like {@link System#nanoTime}
    */
-  RetrySchedule(Duration first, Duration longest, LongSupplier nanos) {
-    this.backoff = Backoff.of(first, longest);
+  RetrySchedule(Duration first, Duration max, LongSupplier nanos) {
+    this.backoff = Backoff.of(first, max);
     this.nanos = nanos;
   }
 

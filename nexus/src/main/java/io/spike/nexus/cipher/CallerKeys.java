@@ -33,7 +33,7 @@ final class CallerKeys {
   @FunctionalInterface
   interface Work<T> {
     /** May be repeated if permissions change concurrently. */
-    T under(CipherKeys keys) throws Exception;
+    T apply(CipherKeys keys) throws Exception;
   }
 
   /** Runs an encryption. Like any first write, it creates a missing tenant if automatic creation is enabled. */
@@ -42,7 +42,7 @@ final class CallerKeys {
     if (TenantPath.NAME.matcher(name).matches()) {
       tenants.existingOrNew(call, name);
     }
-    Result<T> encrypted = reader.read(call, _ -> work.under(store.keys().cipherKeys(tenants.known(name))));
+    Result<T> encrypted = reader.read(call, _ -> work.apply(store.keys().cipherKeys(tenants.known(name))));
     onEncryption.accept(name);
     return encrypted;
   }
@@ -52,19 +52,19 @@ final class CallerKeys {
    * because the ciphertext may use a key that this node has not seen yet.
    */
   <T> Result<Optional<T>> decrypting(Call call, Work<Optional<T>> work) throws Exception {
-    Result<Optional<T>> opened = open(call, work);
-    if (opened.value().isPresent() || call.mode().consistency() instanceof Consistency.Linearizable) {
-      return opened;
+    Result<Optional<T>> decrypted = tryDecrypt(call, work);
+    if (decrypted.value().isPresent() || call.mode().consistency() instanceof Consistency.Linearizable) {
+      return decrypted;
     }
     reader.confirm(call.deadline());
-    return open(call, work);
+    return tryDecrypt(call, work);
   }
 
   /** Nothing decrypts for a tenant that does not exist. */
-  private <T> Result<Optional<T>> open(Call call, Work<Optional<T>> work) throws Exception {
+  private <T> Result<Optional<T>> tryDecrypt(Call call, Work<Optional<T>> work) throws Exception {
     return reader.read(call, _ -> {
       Optional<Integer> tenant = store.tenants().number(call.principal().tenant());
-      return tenant.isEmpty() ? Optional.empty() : work.under(store.keys().cipherKeys(tenant.get()));
+      return tenant.isEmpty() ? Optional.empty() : work.apply(store.keys().cipherKeys(tenant.get()));
     });
   }
 }

@@ -35,7 +35,7 @@ public final class CipherKeyImport {
    * @param name the tenant's name; empty for the system tenant
    * @param key {@link Crypto#KEY} bytes, still owned by the caller
    */
-  public Result<Boolean> take(Call call, String name, byte[] key) throws Exception {
+  public Result<Boolean> importKey(Call call, String name, byte[] key) throws Exception {
     reader.confirm(call.deadline());
     try (SecretBytes candidate = SecretBytes.copyOf(key)) {
       if (store.keys().isRootKey(candidate)) {

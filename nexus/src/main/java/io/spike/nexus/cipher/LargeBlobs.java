@@ -34,7 +34,7 @@ final class LargeBlobs {
 
   Result<Blob> encrypt(Call call, InputStream plaintext) throws Exception {
     CipherKeys current = keys.encrypting(call, found -> found).value();
-    return keeping(spooled -> {
+    return withSpoolFile(spooled -> {
       try (OutputStream sink = spooled.sink()) {
         current.encrypt(plaintext, sink);
       }
@@ -45,7 +45,7 @@ final class LargeBlobs {
   }
 
   Result<Optional<Blob>> decrypt(Call call, InputStream encrypted) throws Exception {
-    return keeping(spooled -> {
+    return withSpoolFile(spooled -> {
       try (OutputStream sink = spooled.sink()) {
         encrypted.transferTo(sink);
       }
@@ -62,7 +62,7 @@ final class LargeBlobs {
   }
 
   /** Releases the spool file unless a blob in the result owns it. */
-  private <T> Result<T> keeping(Spooling<T> spooling, Predicate<T> isHeld) throws Exception {
+  private <T> Result<T> withSpoolFile(Spooling<T> spooling, Predicate<T> isHeld) throws Exception {
     Spooled spooled = open();
     boolean held = false;
     try {
@@ -71,7 +71,7 @@ final class LargeBlobs {
       return result;
     } catch (IOException e) {
       if (spooled.isBroken()) {
-        throw noRoom(e);
+        throw spoolFailure(e);
       }
       throw e;
     } finally {
@@ -85,12 +85,12 @@ final class LargeBlobs {
     try {
       return spool.open();
     } catch (IOException e) {
-      throw noRoom(e);
+      throw spoolFailure(e);
     }
   }
 
   /** A local disk error is not the client's fault. */
-  private static Failure noRoom(IOException e) {
+  private static Failure spoolFailure(IOException e) {
     LOG.error("cannot buffer a large cipher payload for the response: {}", e.toString());
     return Failure.notReady(Reason.OVERLOADED,
         "this node has no space to buffer a large cipher payload; retry, or use another node");

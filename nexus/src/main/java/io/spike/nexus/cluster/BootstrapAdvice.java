@@ -24,18 +24,18 @@ public final class BootstrapAdvice {
     if (history.hasData()) {
       return "a restore has begun; if it was interrupted, run 'spike operator backup restore' again with the same file";
     }
-    List<String> doubts = new ArrayList<>();
-    history.unconfirmed().forEach(node -> doubts.add(node + " may hold data"));
+    List<String> concerns = new ArrayList<>();
+    history.unconfirmed().forEach(node -> concerns.add(node + " may hold data"));
     for (int i = 0; i < keepers.size(); i++) {
       if (keepers.get(i) == KeeperState.HOLDS_SHARD) {
-        doubts.add("keeper-" + (i + 1) + " holds a shard");
+        concerns.add("keeper-" + (i + 1) + " holds a shard");
       } else if (keepers.get(i) != KeeperState.EMPTY) {
-        doubts.add("keeper-" + (i + 1) + " may hold a shard");
+        concerns.add("keeper-" + (i + 1) + " may hold a shard");
       }
     }
-    return doubts.isEmpty()
+    return concerns.isEmpty()
         ? "the cluster is not initialized; run 'spike bootstrap', or restore a backup"
-        : "this node has no data, but the cluster may already be initialized: " + String.join(", ", doubts)
+        : "this node has no data, but the cluster may already be initialized: " + String.join(", ", concerns)
             + ". Start all nodes and Keepers; if the data is lost, restore a backup";
   }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Queries all nodes and Keepers for their current status. Works without a leader and while sealed. */
 public final class ClusterReport {
 
-  private static final Duration ASK = Duration.ofMillis(1500);
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(1500);
 
   private final NodeState node;
   private final RaftNode raft;
@@ -55,21 +55,21 @@ public final class ClusterReport {
     this.suspicion = suspicion;
   }
 
-  public ClusterAnswer ask() throws Exception {
-    List<PeerReport> peers = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
+  public ClusterAnswer collect() throws Exception {
+    List<PeerReport> peers = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     Optional<String> leader = node.leaderName();
     long newestTerm = peers.stream().filter(PeerReport::reachable).mapToLong(PeerReport::term).max().orElse(0);
     Optional<PeerReport> leading = peers.stream().filter(peer -> peer.reachable() && peer.role() == Role.LEADER)
         .filter(peer -> peer.term() == newestTerm).findFirst();
     long[] clocks = peers.stream().filter(PeerReport::reachable).mapToLong(ClusterReport::clock).sorted().toArray();
-    long middle = clocks.length == 0 ? 0 : clocks[(clocks.length - 1) / 2];
+    long median = clocks.length == 0 ? 0 : clocks[(clocks.length - 1) / 2];
     Cluster cluster = node.state().cluster();
     HistoryStatus history = raft.history();
     boolean initialized = cluster != null || history.initialized();
     // Before initialization no node watches the Keepers.
     List<KeeperState> keeperStates = initialized ? reportedKeepers(peers, leading) : keepers.states();
     String advice = BootstrapAdvice.of(initialized, history, keeperStates);
-    List<ClusterNode> nodes = peers.stream().map(peer -> node(peer, leading, middle, advice)).toList();
+    List<ClusterNode> nodes = peers.stream().map(peer -> node(peer, leading, median, advice)).toList();
     return new ClusterAnswer(cluster == null ? "" : HexFormat.of().formatHex(cluster.clusterId()), initialized,
         nodes, keepers(keeperStates), Health.position(node.state()),
         leading.map(PeerReport::id).or(() -> leader).orElse(null), newestTerm, RootKeyReport.status(cluster),
@@ -77,9 +77,9 @@ public final class ClusterReport {
   }
 
   private Optional<String> growth(List<PeerReport> peers) {
-    Map<String, NodeStatus> facts = new TreeMap<>();
-    peers.stream().filter(PeerReport::reachable).forEach(peer -> facts.put(peer.id(), NodeStatus.decode(peer.status())));
-    return StoreGrowth.of(log, Instant.now()).map(growth -> growth.describe() + firstFullDisk(facts));
+    Map<String, NodeStatus> status = new TreeMap<>();
+    peers.stream().filter(PeerReport::reachable).forEach(peer -> status.put(peer.id(), NodeStatus.decode(peer.status())));
+    return StoreGrowth.of(log, Instant.now()).map(growth -> growth.describe() + firstFullDisk(status));
   }
 
   /** Repeats the earliest of the nodes' own forecasts, so that it cannot contradict that node's warning. */
@@ -91,28 +91,28 @@ public final class ClusterReport {
         .orElse("");
   }
 
-  private ClusterNode node(PeerReport peer, Optional<PeerReport> leading, long middleClock, String advice) {
-    NodeStatus facts = peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN;
-    String address = facts.address().isEmpty()
+  private ClusterNode node(PeerReport peer, Optional<PeerReport> leading, long medianClock, String advice) {
+    NodeStatus status = peer.reachable() ? NodeStatus.decode(peer.status()) : NodeStatus.UNKNOWN;
+    String address = status.address().isEmpty()
         ? node.address(peer.id()).map(URI::toString).orElse("")
-        : facts.address();
+        : status.address();
     if (!peer.reachable()) {
-      return new ClusterNode(peer.id(), address, NodeRole.UNREACHABLE, 0, 0, -1, facts.seal(), "", null,
+      return new ClusterNode(peer.id(), address, NodeRole.UNREACHABLE, 0, 0, -1, status.seal(), "", null,
           unreachable(peer));
     }
     long lag = leading.map(l -> Math.max(0, l.applied() - peer.applied())).orElse(-1L);
     return new ClusterNode(peer.id(), address, NodeState.role(peer.role()), peer.term(), Math.max(0, peer.applied()),
-        lag, facts.seal(), facts.version(), TimeUnit.NANOSECONDS.toMillis(clock(peer) - middleClock),
-        reason(peer, facts.seal() == SealState.UNINITIALIZED ? advice : facts.reason()));
+        lag, status.seal(), status.version(), TimeUnit.NANOSECONDS.toMillis(clock(peer) - medianClock),
+        reason(peer, status.seal() == SealState.UNINITIALIZED ? advice : status.reason()));
   }
 
   private String unreachable(PeerReport peer) {
-    String said = peer.waiting().isEmpty() ? "no response" : peer.waiting();
-    return suspicion.apply(peer.id()).map(found -> said + "; " + found).orElse(said);
+    String text = peer.waiting().isEmpty() ? "no response" : peer.waiting();
+    return suspicion.apply(peer.id()).map(found -> text + "; " + found).orElse(text);
   }
 
   private @Nullable String reason(PeerReport peer, String reported) {
-    String all = Stream.of(Optional.of(reported).filter(said -> !said.isEmpty()), suspicion.apply(peer.id()))
+    String all = Stream.of(Optional.of(reported).filter(text -> !text.isEmpty()), suspicion.apply(peer.id()))
         .flatMap(Optional::stream).collect(Collectors.joining("; "));
     return all.isEmpty() ? null : all;
   }

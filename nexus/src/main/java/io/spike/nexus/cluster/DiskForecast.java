@@ -13,13 +13,13 @@ import java.util.Optional;
 final class DiskForecast {
 
   /** Warn when the free fraction of the disk is below this. */
-  private static final double LITTLE = 0.15;
+  private static final double WARN_FRACTION = 0.15;
   /** Transfer leadership when the free fraction is below this. */
-  private static final double TOO_LITTLE = 0.05;
+  private static final double CRITICAL_FRACTION = 0.05;
   /** Bounds of the sampling window: a shorter one gives no reliable rate, and a longer one is out of date. */
-  private static final Duration MIN = Duration.ofMinutes(30);
-  private static final Duration MAX = Duration.ofDays(2);
-  private static final Duration SOON = Duration.ofDays(14);
+  private static final Duration MIN_WINDOW = Duration.ofMinutes(30);
+  private static final Duration MAX_WINDOW = Duration.ofDays(2);
+  private static final Duration WARN_WITHIN = Duration.ofDays(14);
   private static final long MINUTE = 60;
   private static final long DAYS_PER_YEAR = 365;
   private static final double GIB = 1L << 30;
@@ -32,40 +32,40 @@ final class DiskForecast {
   private long storeBytesPerDay;
 
   /** Records the current {@link StoreGrowth#daily}. */
-  void noteStoreGrowth(long bytesPerDay) {
+  void setStoreGrowth(long bytesPerDay) {
     storeBytesPerDay = bytesPerDay;
   }
 
-  void note(long second, long free, long all) {
-    size = Math.max(1, all);
+  void addSample(long second, long free, long total) {
+    size = Math.max(1, total);
     int count = samples.size();
     if (count > 1 && samples.get(count - 1).second - samples.get(count - 2).second < MINUTE) {
       samples.removeLast();
     }
     samples.add(new Sample(second, free));
-    while (samples.getFirst().second < second - MAX.toSeconds()) {
+    while (samples.getFirst().second < second - MAX_WINDOW.toSeconds()) {
       samples.removeFirst();
     }
   }
 
-  private double part() {
+  private double freeFraction() {
     return samples.isEmpty() ? 1 : (double) samples.getLast().free / size;
   }
 
   /** Whether the disk may be full before anybody has seen the warning. */
   boolean isNearlyFull() {
-    return part() < TOO_LITTLE;
+    return freeFraction() < CRITICAL_FRACTION;
   }
 
   /** The time until the disk is full; empty while neither rate is known to be positive. */
-  Optional<Duration> left() {
+  Optional<Duration> timeUntilFull() {
     if (samples.isEmpty()) {
       return Optional.empty();
     }
     Sample first = samples.getFirst();
     Sample last = samples.getLast();
     long seconds = last.second - first.second;
-    double measured = seconds < MIN.toSeconds() ? 0 : (double) (first.free - last.free) / seconds;
+    double measured = seconds < MIN_WINDOW.toSeconds() ? 0 : (double) (first.free - last.free) / seconds;
     double bytesPerSecond = Math.max(measured, (double) storeBytesPerDay / Duration.ofDays(1).toSeconds());
     return bytesPerSecond <= 0
         ? Optional.empty()
@@ -74,16 +74,16 @@ final class DiskForecast {
 
   /** A warning for the operator, as a clause; empty while there is ample space. */
   Optional<String> warning() {
-    Optional<Duration> left = left();
-    if (part() >= LITTLE && left.filter(time -> time.compareTo(SOON) < 0).isEmpty()) {
+    Optional<Duration> left = timeUntilFull();
+    if (freeFraction() >= WARN_FRACTION && left.filter(time -> time.compareTo(WARN_WITHIN) < 0).isEmpty()) {
       return Optional.empty();
     }
     double free = samples.isEmpty() ? 0 : samples.getLast().free / GIB;
-    return Optional.of(String.format(Locale.ROOT, "its disk has %.1f GiB free (%d %%)", free, (int) (100 * part()))
+    return Optional.of(String.format(Locale.ROOT, "its disk has %.1f GiB free (%d %%)", free, (int) (100 * freeFraction()))
         + left.map(time -> ", and " + forecast(time)).orElse(""));
   }
 
-  /** The clause for a time that {@link #left} gave. */
+  /** The clause for a time that {@link #timeUntilFull} gave. */
   static String forecast(Duration left) {
     long days = left.toDays();
     if (days >= 100 * DAYS_PER_YEAR) {

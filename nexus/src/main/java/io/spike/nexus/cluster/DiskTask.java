@@ -27,14 +27,14 @@ public final class DiskTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskTask.class);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
-  private static final Duration ASK = Duration.ofSeconds(1);
-  private static final Duration TRANSFER = Duration.ofSeconds(3);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
   private final RaftNode raft;
   private final TransferCandidates candidates;
   private final File disk;
   private final LogStore log;
-  private final DiskForecast room = new DiskForecast();
+  private final DiskForecast forecast = new DiskForecast();
   private final RunningTask running;
   private volatile Optional<String> warning = Optional.empty();
   private volatile long free = -1;
@@ -46,7 +46,7 @@ public final class DiskTask implements AutoCloseable {
     this.raft = raft;
     this.candidates = candidates;
     this.disk = data.toFile();
-    this.running = PeriodicTask.every("disk", INTERVAL, this::look).start();
+    this.running = PeriodicTask.every("disk", INTERVAL, this::tick).start();
   }
 
   /** A warning about this node's disk, as a clause; empty while there is ample space. Never blocks. */
@@ -64,17 +64,17 @@ public final class DiskTask implements AutoCloseable {
     return secondsUntilFull;
   }
 
-  private void look() throws Exception {
+  private void tick() throws Exception {
     free = disk.getUsableSpace();
-    room.note(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()), free, disk.getTotalSpace());
-    StoreGrowth.of(log, Instant.now()).ifPresent(store -> room.noteStoreGrowth(store.daily()));
-    secondsUntilFull = room.left().map(Duration::toSeconds).orElse(-1L);
-    Optional<String> now = room.warning();
+    forecast.addSample(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()), free, disk.getTotalSpace());
+    StoreGrowth.of(log, Instant.now()).ifPresent(store -> forecast.setStoreGrowth(store.daily()));
+    secondsUntilFull = forecast.timeUntilFull().map(Duration::toSeconds).orElse(-1L);
+    Optional<String> now = forecast.warning();
     if (now.isPresent() && warning.isEmpty()) {
       LOG.warn("{}: {}", disk, now.get());
     }
     warning = now;
-    if (room.isNearlyFull() && raft.status().role() == Role.LEADER) {
+    if (forecast.isNearlyFull() && raft.status().role() == Role.LEADER) {
       transferLeadership();
     }
   }
@@ -82,15 +82,15 @@ public final class DiskTask implements AutoCloseable {
   /** Transfers leadership to a node with no warnings. */
   private void transferLeadership() throws Exception {
     String self = raft.status().self();
-    List<PeerReport> sound = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK)).stream()
+    List<PeerReport> healthy = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
         .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(peer -> {
           NodeStatus facts = NodeStatus.decode(peer.status());
           return facts.seal() == SealState.UNSEALED && facts.reason().isEmpty();
         }).toList();
-    Optional<PeerReport> candidate = candidates.best(sound);
+    Optional<PeerReport> candidate = candidates.best(healthy);
     if (candidate.isPresent()) {
       LOG.warn("{} is nearly full; transferring leadership to {}", disk, candidate.get().id());
-      Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(ASK));
+      Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT), Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
     }
   }
 

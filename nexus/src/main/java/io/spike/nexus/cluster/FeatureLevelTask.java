@@ -27,8 +27,8 @@ public final class FeatureLevelTask implements AutoCloseable {
   /** Short, because writes that need a newer level wait for it in a new cluster. */
   private static final Duration AWAIT_LEADERSHIP = Duration.ofMillis(200);
   private static final Duration TICK = Duration.ofSeconds(1);
-  private static final Duration ASK_PEERS = Duration.ofSeconds(1);
-  private static final Duration RECORD = Duration.ofSeconds(5);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -40,20 +40,20 @@ public final class FeatureLevelTask implements AutoCloseable {
     this.store = store;
     this.raft = raft;
     this.self = new Caller(self, "every member knows this feature level", "");
-    this.running = PeriodicTask.of("feature-level", AWAIT_LEADERSHIP, this::look).afterFailure(TICK)
+    this.running = PeriodicTask.of("feature-level", AWAIT_LEADERSHIP, this::tick).afterFailure(TICK)
         .when(RunCondition.ofLeaderWithKeys(store, raft)).start();
   }
 
-  private Duration look() throws Exception {
+  private Duration tick() throws Exception {
     int level = store.state().initialized().featureLevel();
-    if (level < FeatureLevel.NEWEST && allKnow(level + 1)) {
-      raise(Instant.now().plus(RECORD));
+    if (level < FeatureLevel.NEWEST && allMembersSupport(level + 1)) {
+      raise(Instant.now().plus(COMMIT_TIMEOUT));
     }
     return store.state().initialized().featureLevel() > level ? Duration.ZERO : TICK;
   }
 
-  private boolean allKnow(int level) throws Exception {
-    List<PeerReport> reports = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS));
+  private boolean allMembersSupport(int level) throws Exception {
+    List<PeerReport> reports = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     return reports.stream().map(PeerReport::id).collect(Collectors.toSet()).containsAll(raft.members())
         && reports.stream()
             .allMatch(peer -> peer.reachable() && NodeStatus.decode(peer.status()).featureLevel() >= level);

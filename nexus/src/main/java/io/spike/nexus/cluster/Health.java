@@ -17,13 +17,13 @@ public final class Health {
     if (node.seal() == SealState.UNINITIALIZED) {
       return 501;
     }
-    if (!node.serves()) {
+    if (!node.isServing()) {
       return 503;
     }
     return node.role() == NodeRole.LEADER ? 200 : 429;
   }
 
-  public static HealthAnswer answer(NodeState node) {
+  public static HealthAnswer response(NodeState node) {
     boolean initialized = node.seal() != SealState.UNINITIALIZED;
     return new HealthAnswer(initialized, node.seal() != SealState.UNSEALED,
         node.seal() == SealState.SEALED_BY_OPERATOR, node.role(), node.leaderName().orElse(null),

@@ -31,7 +31,7 @@ import java.util.Optional;
  */
 public final class Membership {
 
-  private static final Duration ASK = Duration.ofSeconds(1);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -72,7 +72,7 @@ public final class Membership {
       PeerReport report = newcomer.report();
       all.add(new MemberDetails(report.id(), newcomer.admitted() ? MemberDetails.JOINING : MemberDetails.ASKING, false,
           NodeStatus.decode(report.status()).address(), newcomer.member().raftAddress(),
-          NodeStatus.decode(report.status()).zone(), waitsFor(newcomer, end)));
+          NodeStatus.decode(report.status()).zone(), waitReason(newcomer, end)));
     }
     return all;
   }
@@ -82,7 +82,7 @@ public final class Membership {
    *
    * @param end the Raft index that the members have reached
    */
-  static String waitsFor(Newcomer newcomer, long end) {
+  static String waitReason(Newcomer newcomer, long end) {
     PeerReport report = newcomer.report();
     if (!report.reachable()) {
       return "unreachable at its advertised address";
@@ -98,11 +98,11 @@ public final class Membership {
   }
 
   private List<PeerReport> peers() throws Exception {
-    return Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
+    return Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
   private List<Newcomer> newcomers() throws Exception {
-    return Await.on(raft.newcomers(ASK), Instant.now().plus(ASK).plus(ASK));
+    return Await.on(raft.newcomers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
   }
 
   /**
@@ -127,20 +127,20 @@ public final class Membership {
     return change(call, new MembershipRequest(MembershipRequest.Kind.REMOVE, name, false));
   }
 
-  private Result<MembersAnswer> change(Call call, MembershipRequest order) throws Exception {
+  private Result<MembersAnswer> change(Call call, MembershipRequest request) throws Exception {
     reader.confirm(call.deadline());
     Failure notReady = node.notReady().orElse(null);
     if (notReady != null) {
       throw notReady;
     }
-    order(call, order.withDryRun(true));
-    String warning = order.kind() == MembershipRequest.Kind.REMOVE && !journals.drain(order.node(), call.deadline())
-        ? "node " + order.node() + " could not commit its pending access records; audit results that reach back to "
+    submit(call, request.withDryRun(true));
+    String warning = request.kind() == MembershipRequest.Kind.REMOVE && !journals.drain(request.node(), call.deadline())
+        ? "node " + request.node() + " could not commit its pending access records; audit results that reach back to "
             + "this time are marked as incomplete"
         : "";
-    Caller caller = call.permissions().on(store.state());
+    Caller caller = call.permissions().authorize(store.state());
     Outcome outcome = writer.control(
-        () -> store.control().memberChanged(caller, order.kind() == MembershipRequest.Kind.ADD, order.node()),
+        () -> store.control().memberChanged(caller, request.kind() == MembershipRequest.Kind.ADD, request.node()),
         call.deadline());
     if (outcome instanceof Outcome.Refused) {
       throw Failure.notReady(Reason.LAGGING,
@@ -148,14 +148,14 @@ public final class Membership {
               + "upgrade all nodes");
     }
     call.audit().setRecordedByEntry();
-    order(call, order);
+    submit(call, request);
     return new Result<>(new MembersAnswer(list(), warning, null), store.state().position());
   }
 
-  private void order(Call call, MembershipRequest order) throws Exception {
-    Optional<String> no = Await.on(raft.changeMembership(order, call.deadline()), call.deadline());
-    if (no.isPresent()) {
-      throw refused(no.get());
+  private void submit(Call call, MembershipRequest request) throws Exception {
+    Optional<String> refusal = Await.on(raft.changeMembership(request, call.deadline()), call.deadline());
+    if (refusal.isPresent()) {
+      throw refused(refusal.get());
     }
   }
 
@@ -167,7 +167,7 @@ public final class Membership {
   public Result<MembersAnswer> transfer(Call call, String name) throws Exception {
     String candidate = name.isEmpty() ? candidate() : name;
     if (!node.leaderName().filter(candidate::equals).isPresent()) {
-      order(call, new MembershipRequest(MembershipRequest.Kind.LEAD, candidate, false));
+      submit(call, new MembershipRequest(MembershipRequest.Kind.LEAD, candidate, false));
     }
     return new Result<>(new MembersAnswer(list(), null), store.state().position());
   }

@@ -38,16 +38,16 @@ import java.util.stream.Stream;
 public final class NodeState {
 
   private final ClusterMember self;
-  private final Map<String, URI> settled;
+  private final Map<String, URI> configuredAddresses;
   private final EventStore store;
   private final InstantSource clock;
   private final String version;
   private final String zone;
   private volatile LongSupplier secondsUntilFull = () -> -1;
-  private volatile Function<String, Optional<URI>> told = _ -> Optional.empty();
+  private volatile Function<String, Optional<URI>> peerAddress = _ -> Optional.empty();
   private volatile Supplier<Optional<HistoryStatus>> history = Optional::empty;
   private volatile Supplier<String> members = () -> "";
-  private volatile Parts parts = new Parts(Optional::empty, Optional::empty, Optional::empty,
+  private volatile Components components = new Components(Optional::empty, Optional::empty, Optional::empty,
       Optional::empty, Optional::empty, Optional::empty, () -> Journal.Backlog.NONE, () -> 0, () -> -1,
       Map::of, () -> 0);
 
@@ -59,16 +59,16 @@ public final class NodeState {
    * @param restoring the progress of a restore that this node leads
    * @param unerased why the node must not serve although it is unsealed
    * @param dispute warnings for a serving node, such as diverged nodes or a faulty Keeper
-   * @param unrecorded access records not yet in the log
-   * @param untold the number of requests that the audit stream has dropped
+   * @param journalBacklog access records not yet in the log
+   * @param droppedAuditLines the number of requests that the audit stream has dropped
    * @param free usable disk space in bytes; -1 if unknown
    * @param clocks each voter's clock offset from the median, by name; empty except on the leader
    * @param voters the number of voters in the Raft configuration; 0 if unknown
    */
-  public record Parts(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> obstacle,
+  public record Components(Supplier<Optional<RaftStatus>> raft, Supplier<Optional<String>> obstacle,
       Supplier<Optional<String>> restoring, Supplier<Optional<String>> unerased, Supplier<Optional<String>> dispute,
-      Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> unrecorded,
-      LongSupplier untold, LongSupplier free, Supplier<Map<String, Duration>> clocks, IntSupplier voters) {}
+      Supplier<Optional<List<KeeperReport>>> keepers, Supplier<Journal.Backlog> journalBacklog,
+      LongSupplier droppedAuditLines, LongSupplier free, Supplier<Map<String, Duration>> clocks, IntSupplier voters) {}
 
   /**
    * Creates the state of node {@code self}.
@@ -80,30 +80,30 @@ public final class NodeState {
       String version, String zone) {
     this.self = self;
     this.clock = clock;
-    this.settled = members.stream().collect(Collectors.toMap(ClusterMember::name, ClusterMember::address));
+    this.configuredAddresses = members.stream().collect(Collectors.toMap(ClusterMember::name, ClusterMember::address));
     this.store = store;
     this.version = version;
     this.zone = zone;
   }
 
-  public void attach(Parts running) {
-    parts = running;
+  public void attach(Components running) {
+    components = running;
   }
 
   /** Takes the history of this node's Raft log into account from now on. */
-  public void historyOf(RaftNode raft) {
+  public void useHistory(RaftNode raft) {
     history = () -> Optional.of(raft.history());
   }
 
   /** Reports this disk's forecast to peers from now on. */
-  public void forecastBy(DiskTask disk) {
+  public void useDiskForecast(DiskTask disk) {
     secondsUntilFull = disk::secondsUntilFull;
   }
 
-  /** Uses {@code neighbours} to look up the nodes' client addresses from now on. */
-  public void locate(PeerStatusCache neighbours) {
-    told = neighbours::address;
-    members = neighbours::addresses;
+  /** Uses {@code peers} to look up the nodes' client addresses from now on. */
+  public void usePeerAddresses(PeerStatusCache peers) {
+    peerAddress = peers::address;
+    members = peers::addresses;
   }
 
   /** The client addresses of all members, comma-separated; empty while unknown. */
@@ -129,17 +129,17 @@ public final class NodeState {
 
   /** The Raft status; empty before Raft runs. */
   public Optional<RaftStatus> raft() {
-    return parts.raft.get();
+    return components.raft.get();
   }
 
   /** Each voter's clock offset from the median, by name; empty except on the leader. */
   public Map<String, Duration> clocks() {
-    return parts.clocks.get();
+    return components.clocks.get();
   }
 
   /** The number of voters in the Raft configuration; 0 if unknown. */
   public int voters() {
-    return parts.voters.getAsInt();
+    return components.voters.getAsInt();
   }
 
   /** The leader's name, as far as this node knows. */
@@ -152,7 +152,7 @@ public final class NodeState {
   }
 
   public Optional<URI> address(String name) {
-    return told.apply(name).or(() -> Optional.ofNullable(settled.get(name)));
+    return peerAddress.apply(name).or(() -> Optional.ofNullable(configuredAddresses.get(name)));
   }
 
   public NodeRole role() {
@@ -198,20 +198,20 @@ public final class NodeState {
       return conflict.get();
     }
     return switch (seal()) {
-      case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : parts.unerased.get().orElse("");
+      case UNSEALED -> leaderName().isEmpty() ? "no leader is known" : components.unerased.get().orElse("");
       case UNINITIALIZED -> BootstrapAdvice.NOT_INITIALIZED;
       case INITIALIZING -> "not all Keepers have received their shard yet";
       case SEALED_BY_OPERATOR -> "sealed by an operator; run 'spike operator unseal' or 'spike operator restore'"
-          + parts.restoring.get().map(how -> "; " + how).orElse("");
+          + components.restoring.get().map(how -> "; " + how).orElse("");
       case SEALED, UNKNOWN -> store.state().cluster() == null
           ? "waiting for a leader to bring this node's store up to date"
-          : parts.restoring.get().or(parts.obstacle).orElse("collecting root key shards from the Keepers");
+          : components.restoring.get().or(components.obstacle).orElse("collecting root key shards from the Keepers");
     };
   }
 
   /** Why an unsealed node must not serve. */
   private Optional<String> obstacle() {
-    return conflict().or(parts.unerased);
+    return conflict().or(components.unerased);
   }
 
   private Optional<String> conflict() {
@@ -219,36 +219,36 @@ public final class NodeState {
   }
 
   /** Like {@link #reason()}, plus warnings that apply while serving. */
-  private String noteworthy() {
-    Optional<String> standingStill = role() == NodeRole.LEADER
+  private String reasonWithWarnings() {
+    Optional<String> pausedClock = role() == NodeRole.LEADER
         ? Clocks.standingStill(store.state().logTime(), Clocks.nanos(clock))
         : Optional.empty();
     return Stream.of(Optional.of(reason()).filter(reason -> !reason.isEmpty()),
-        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), parts.dispute.get(),
-        standingStill).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
+        history.get().map(HistoryStatus::problem).filter(problem -> !problem.isEmpty()), components.dispute.get(),
+        pausedClock).flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
   }
 
   /** The known state of the Keepers, index 1 first; empty before the first query. */
   public List<KeeperReport> keepers() {
-    return parts.keepers.get().orElse(List.of());
+    return components.keepers.get().orElse(List.of());
   }
 
-  public Journal.Backlog unrecorded() {
-    return parts.unrecorded.get();
+  public Journal.Backlog journalBacklog() {
+    return components.journalBacklog.get();
   }
 
   /** How many requests the audit stream has dropped since this node started. */
-  public long untold() {
-    return parts.untold.getAsLong();
+  public long droppedAuditLines() {
+    return components.droppedAuditLines.getAsLong();
   }
 
-  public NodeStatus facts() {
+  public NodeStatus status() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
-    return new NodeStatus(seal(), self.address().toString(), version, noteworthy(), keepers, store.unsealing().isUnsealed(),
-        FeatureLevel.NEWEST, zone, parts.free.getAsLong(), secondsUntilFull.getAsLong());
+    return new NodeStatus(seal(), self.address().toString(), version, reasonWithWarnings(), keepers, store.unsealing().isUnsealed(),
+        FeatureLevel.NEWEST, zone, components.free.getAsLong(), secondsUntilFull.getAsLong());
   }
 
-  public boolean serves() {
+  public boolean isServing() {
     return seal() == SealState.UNSEALED && leaderName().isPresent() && obstacle().isEmpty();
   }
 }

@@ -22,31 +22,31 @@ import java.util.stream.Collectors;
 public final class PeerStatusCache implements AutoCloseable {
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
-  private static final Duration ASK = Duration.ofSeconds(1);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
 
   private final RaftNode raft;
-  private final Map<String, NodeStatus> said = new ConcurrentHashMap<>();
+  private final Map<String, NodeStatus> statuses = new ConcurrentHashMap<>();
   /** Cached because every response includes the leader's address. */
-  private final Map<String, URI> places = new ConcurrentHashMap<>();
+  private final Map<String, URI> addressByName = new ConcurrentHashMap<>();
   private final RunningTask running;
   private volatile String addresses = "";
 
   /** Starts immediately. */
   public PeerStatusCache(RaftNode raft) {
     this.raft = raft;
-    this.running = PeriodicTask.of("neighbours", INTERVAL, this::look).start();
+    this.running = PeriodicTask.of("neighbours", INTERVAL, this::tick).start();
   }
 
-  private Duration look() throws Exception {
-    List<PeerReport> peers = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
+  private Duration tick() throws Exception {
+    List<PeerReport> peers = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     for (PeerReport peer : peers) {
       NodeStatus facts = NodeStatus.decode(peer.status());
       if (peer.reachable() && !facts.address().isEmpty()) {
-        said.put(peer.id(), facts);
-        places.put(peer.id(), URI.create(facts.address()));
+        statuses.put(peer.id(), facts);
+        addressByName.put(peer.id(), URI.create(facts.address()));
       }
     }
-    addresses = peers.stream().map(peer -> said.get(peer.id())).filter(Objects::nonNull)
+    addresses = peers.stream().map(peer -> statuses.get(peer.id())).filter(Objects::nonNull)
         .map(facts -> facts.zone().isEmpty() ? facts.address() : facts.address() + ";zone=" + facts.zone())
         .collect(Collectors.joining(","));
     return INTERVAL;
@@ -54,7 +54,7 @@ public final class PeerStatusCache implements AutoCloseable {
 
   /** The client address of the named node; empty if not yet reported. */
   public Optional<URI> address(String name) {
-    return Optional.ofNullable(places.get(name));
+    return Optional.ofNullable(addressByName.get(name));
   }
 
   /** All reported client addresses and zones, in the format of {@link io.spike.api.Headers#MEMBERS}. */

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  */
 record StoreGrowth(long bytes, long daily) {
 
-  private static final Duration LOOKED_AT = Duration.ofDays(7);
+  private static final Duration WINDOW = Duration.ofDays(7);
   private static final Duration MIN = Duration.ofHours(1);
   private static final double DAY = TimeUnit.DAYS.toNanos(1);
   private static final int STEP = 1024;
@@ -29,7 +29,7 @@ record StoreGrowth(long bytes, long daily) {
       return Optional.empty();
     }
     long end = TimeUnit.SECONDS.toNanos(now.getEpochSecond());
-    long begin = end - LOOKED_AT.toNanos();
+    long begin = end - WINDOW.toNanos();
     try {
       long before = log.sequenceAt(begin, state.sequence());
       long first = before == 0 ? log.requireEntry(1).header().logTime() : begin;
@@ -43,21 +43,21 @@ record StoreGrowth(long bytes, long daily) {
   }
 
   /**
-   * The growth if {@code late} of the {@code entries} were written recently.
+   * The growth if {@code recent} of the {@code entries} were written recently.
    *
    * @param nanos the length of that period
    */
-  static StoreGrowth of(long bytes, long entries, long late, long nanos) {
+  static StoreGrowth of(long bytes, long entries, long recent, long nanos) {
     return new StoreGrowth(bytes,
-        nanos < MIN.toNanos() ? 0 : (long) ((double) bytes / entries * late / (nanos / DAY)));
+        nanos < MIN.toNanos() ? 0 : (long) ((double) bytes / entries * recent / (nanos / DAY)));
   }
 
   /** A human-readable clause. */
   String describe() {
-    return daily == 0 ? inWords(bytes) : inWords(bytes) + ", growing by " + inWords(daily) + " per day";
+    return daily == 0 ? formatBytes(bytes) : formatBytes(bytes) + ", growing by " + formatBytes(daily) + " per day";
   }
 
-  private static String inWords(long size) {
+  private static String formatBytes(long size) {
     double number = size;
     for (String unit : new String[]{"bytes", "KiB", "MiB", "GiB"}) {
       if (number < STEP) {

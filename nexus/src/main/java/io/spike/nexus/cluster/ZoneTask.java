@@ -27,10 +27,10 @@ public final class ZoneTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ZoneTask.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
-  private static final Duration ASK = Duration.ofSeconds(1);
-  private static final Duration TRANSFER = Duration.ofSeconds(3);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
   /** The pause after a failed transfer; membership may be changing. */
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
   /** How many Raft entries a transfer candidate may lag; it receives them before it leads. */
   private static final long CAUGHT_UP = 100;
 
@@ -47,21 +47,21 @@ public final class ZoneTask implements AutoCloseable {
     this.zones = zones;
     this.threshold = threshold;
     this.leading = RunCondition.ofLeaderWithKeys(store, raft);
-    this.running = PeriodicTask.every("zones", INTERVAL, this::look).afterFailure(AFTER_FAILURE).start();
+    this.running = PeriodicTask.every("zones", INTERVAL, this::tick).afterFailure(RETRY_DELAY).start();
   }
 
   /**
    * The impact of losing a zone, as a clause; empty if the cluster would survive it, and on followers. Never blocks.
    */
   public Optional<String> warning() {
-    return leading.isMine() ? warning : Optional.empty();
+    return leading.isMet() ? warning : Optional.empty();
   }
 
-  private void look() throws Exception {
-    if (!leading.isMine()) {
+  private void tick() throws Exception {
+    if (!leading.isMet()) {
       return;
     }
-    List<PeerReport> peers = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK));
+    List<PeerReport> peers = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
     if (peers.stream().allMatch(PeerReport::reachable)) {
       // An unreachable zone cannot report, so keep the previous finding.
       warning = Stream
@@ -69,13 +69,13 @@ public final class ZoneTask implements AutoCloseable {
               ZoneSpread.ofKeepers(zones.keepers(), threshold))
           .flatMap(Optional::stream)
           .collect(Collectors.collectingAndThen(Collectors.joining("; "),
-              text -> Optional.of(text).filter(told -> !told.isEmpty())));
+              text -> Optional.of(text).filter(message -> !message.isEmpty())));
     }
     if (!zones.leading().isEmpty() && !zones.leading().equals(zones.own())) {
       Optional<PeerReport> candidate = candidate(peers);
       if (candidate.isPresent()) {
         LOG.info("transferring leadership to {} in preferred zone {}", candidate.get().id(), zones.leading());
-        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(ASK));
+        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT), Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
       }
     }
   }

@@ -35,13 +35,13 @@ public final class ComparisonTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ComparisonTask.class);
   private static final Duration TICK = Duration.ofMillis(500);
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(2);
-  private static final Duration ASK = Duration.ofSeconds(1);
-  private static final Duration RECORD = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
   /** The time to read one range at the full rate. Its rows, including any removed since, are retained for that long. */
   private static final int SECONDS_PER_RANGE = 8;
   /** A range that takes longer is abandoned, so that a slow disk does not retain rows forever. */
-  private static final int LONGEST_READ_SECONDS = 60;
+  private static final int MAX_READ_SECONDS = 60;
 
   private final EventStore store;
   private final RaftNode raft;
@@ -69,38 +69,38 @@ public final class ComparisonTask implements AutoCloseable {
     this.comparisons = comparisons;
     this.clock = clock;
     this.settings = settings;
-    raft.setBroadcastHandler(comparisons::answer);
+    raft.setBroadcastHandler(comparisons::handleRequest);
     this.leading = RunCondition.ofLeader(store, raft);
-    this.comparing = PeriodicTask.of("comparison", TICK, this::compare).afterFailure(AFTER_FAILURE).start();
-    this.reading = PeriodicTask.of("scrub", TICK, this::read).afterFailure(AFTER_FAILURE).asHeavy().start();
+    this.comparing = PeriodicTask.of("comparison", TICK, this::compare).afterFailure(RETRY_DELAY).start();
+    this.reading = PeriodicTask.of("scrub", TICK, this::read).afterFailure(RETRY_DELAY).asHeavy().start();
   }
 
   // ---- comparing
 
   private Duration compare() throws Exception {
-    ask();
+    queryPeers();
     Optional<String> fence = comparisons.evaluate();
     if (fence.isPresent()) {
       raft.fence(fence.get());
-      return PeriodicTask.FOR_EVER;
+      return PeriodicTask.FOREVER;
     }
-    if (leading.isMine()) {
-      lead();
+    if (leading.isMet()) {
+      proposeIfDue();
     }
     return TICK;
   }
 
-  private void ask() throws Exception {
-    Optional<Report> question = comparisons.question();
-    if (question.isEmpty()) {
+  private void queryPeers() throws Exception {
+    Optional<Report> request = comparisons.request();
+    if (request.isEmpty()) {
       return;
     }
-    for (byte[] answer : Await.on(raft.broadcast(question.get().encode(), ASK), Instant.now().plus(ASK).plus(ASK))) {
-      comparisons.answered(question.get(), answer);
+    for (byte[] response : Await.on(raft.broadcast(request.get().encode(), PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
+      comparisons.handleResponse(request.get(), response);
     }
   }
 
-  private void lead() throws Exception {
+  private void proposeIfDue() throws Exception {
     LogState state = store.state();
     StateRootHead head = store.log().stateRootHead();
     long now = Math.max(Clocks.nanos(clock), state.logTime());
@@ -109,7 +109,7 @@ public final class ComparisonTask implements AutoCloseable {
     }
     Optional<ScrubRange> range = rangeDue(head, now);
     if (range.isPresent()
-        || CheckpointDecider.coversMore(head.last(), state.sequence(), this::isOfLogItself)) {
+        || CheckpointDecider.coversMore(head.last(), state.sequence(), this::isLogMaintenance)) {
       propose(range);
     }
   }
@@ -129,12 +129,12 @@ public final class ComparisonTask implements AutoCloseable {
     return again ? Optional.of(ScrubRange.first(limit)) : own.get().following(limit);
   }
 
-  private boolean isOfLogItself(long sequence) {
+  private boolean isLogMaintenance(long sequence) {
     return store.log().entry(sequence).map(Entry::event).filter(e -> e.kind().subject() == Subject.LOG).isPresent();
   }
 
   private void propose(Optional<ScrubRange> range) throws Exception {
-    Instant deadline = Instant.now().plus(RECORD);
+    Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
     switch (Outcome.decode(Await.on(raft.submit(store.control().stateRoot(range), deadline), deadline))) {
       case Outcome.Accepted accepted -> {
         Await.on(store.log().await(accepted.sequence()), deadline);
@@ -158,9 +158,9 @@ public final class ComparisonTask implements AutoCloseable {
 
   private void read(ComparisonPoint point, FrozenRows rows, ScrubRange range) throws InterruptedException {
     try {
-      Scrub.hash(rows, range, new Throttle(settings.scrubBytesPerSecond, LONGEST_READ_SECONDS)).ifPresentOrElse(
+      Scrub.hash(rows, range, new Throttle(settings.scrubBytesPerSecond, MAX_READ_SECONDS)).ifPresentOrElse(
           digest -> comparisons.read(point, digest), () -> {
-            LOG.warn("scrub of {} timed out after {} s; will retry later", range, LONGEST_READ_SECONDS);
+            LOG.warn("scrub of {} timed out after {} s; will retry later", range, MAX_READ_SECONDS);
             comparisons.notRead(point);
           });
     } catch (UncheckedIOException e) {

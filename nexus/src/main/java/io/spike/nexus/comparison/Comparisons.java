@@ -24,19 +24,19 @@ import org.slf4j.LoggerFactory;
 public final class Comparisons {
 
   private static final Logger LOG = LoggerFactory.getLogger(Comparisons.class);
-  private static final int KEPT = 16;
-  private static final int HEARD = 2 * KEPT;
+  private static final int MAX_POINTS = 16;
+  private static final int MAX_PEER_POINTS = 2 * MAX_POINTS;
   /** The number of rounds after which differing votes cannot be explained by late ones. */
-  private static final int PATIENT_ROUNDS = 3;
+  private static final int DISPUTE_ROUNDS = 3;
   private static final String MEMORY = "state";
 
   private final String self;
   private final Supplier<Set<String>> members;
-  private final long life;
+  private final long incarnation;
   private final LongSupplier applied;
   private final TreeMap<Long, Point> points = new TreeMap<>();
-  private final TreeMap<Long, Map<String, Finding>> heard = new TreeMap<>();
-  private final Map<String, Long> lives = new HashMap<>();
+  private final TreeMap<Long, Map<String, Finding>> peerFindings = new TreeMap<>();
+  private final Map<String, Long> incarnations = new HashMap<>();
   private final Map<String, Map<String, String>> suspicions = new HashMap<>();
   private final Map<String, Dispute> disputes = new LinkedHashMap<>();
   private final Passes passes = new Passes();
@@ -50,13 +50,13 @@ public final class Comparisons {
    * Creates the tracker for node {@code self}.
    *
    * @param members the names of the current voters; only their votes count
-   * @param life a number unique to this start of the process
+   * @param incarnation a number unique to this start of the process
    * @param applied the store's applied Raft index
    */
-  public Comparisons(String self, Supplier<Set<String>> members, long life, LongSupplier applied) {
+  public Comparisons(String self, Supplier<Set<String>> members, long incarnation, LongSupplier applied) {
     this.self = self;
     this.members = members;
-    this.life = life;
+    this.incarnation = incarnation;
     this.applied = applied;
   }
 
@@ -64,7 +64,7 @@ public final class Comparisons {
   public synchronized void reached(ComparisonPoint point) {
     Point next = new Point(point);
     points.put(next.index(), next);
-    trim(points, KEPT);
+    trim(points, MAX_POINTS);
     point.scrub().ifPresent(range -> {
       passes.reached(next.index(), next.rowsKey(), range.isFirst());
       boolean reads = point.rows().isPresent();
@@ -132,52 +132,52 @@ public final class Comparisons {
   // ---- the others
 
   /** The query to send to peers; empty if all findings are known. */
-  synchronized Optional<Report> question() {
+  synchronized Optional<Report> request() {
     List<Finding> open = points.values().stream().filter(point -> !point.isClosed()).map(Point::finding).toList();
-    return open.isEmpty() ? Optional.empty() : Optional.of(new Report(self, life, applied.getAsLong(), open));
+    return open.isEmpty() ? Optional.empty() : Optional.of(new Report(self, incarnation, applied.getAsLong(), open));
   }
 
   /** Records a peer's findings, and returns this node's findings at the same points. */
-  public byte[] answer(byte[] question) {
+  public byte[] handleRequest(byte[] request) {
     // Read before the findings: an applied point missing from them is then one that this node knows nothing about.
-    long standing = applied.getAsLong();
-    Report asked = Report.decode(question);
+    long appliedIndex = applied.getAsLong();
+    Report report = Report.decode(request);
     synchronized (this) {
-      learn(asked);
-      List<Finding> found = asked.findings().stream().map(finding -> points.get(finding.index()))
+      merge(report);
+      List<Finding> found = report.findings().stream().map(finding -> points.get(finding.index()))
           .flatMap(point -> Optional.ofNullable(point).stream()).map(Point::finding).toList();
-      return new Report(self, life, standing, found).encode();
+      return new Report(self, incarnation, appliedIndex, found).encode();
     }
   }
 
-  /** Records a response to {@link #question}. */
-  synchronized void answered(Report question, byte[] answer) {
-    Report report = Report.decode(answer);
-    learn(report);
-    for (Finding asked : question.findings()) {
-      long index = asked.index();
+  /** Records a response to {@link #request}. */
+  synchronized void handleResponse(Report request, byte[] response) {
+    Report report = Report.decode(response);
+    merge(report);
+    for (Finding queried : request.findings()) {
+      long index = queried.index();
       boolean silent = report.findings().stream().noneMatch(finding -> finding.index() == index);
       if (silent && report.applied() >= index) {
-        heard(index).putIfAbsent(report.node(),
+        peerFindings(index).putIfAbsent(report.node(),
             new Finding(index, new Vote.Abstains(), Optional.of(new Vote.Abstains())));
       }
     }
   }
 
-  private void learn(Report report) {
-    Long before = lives.put(report.node(), report.life());
-    if (before != null && before != report.life()) {
+  private void merge(Report report) {
+    Long before = incarnations.put(report.node(), report.incarnation());
+    if (before != null && before != report.incarnation()) {
       // The node restarted and may have been replaced, so any fault must be detected again.
       suspicions.remove(report.node());
     }
     for (Finding finding : report.findings()) {
-      heard(finding.index()).put(report.node(), finding);
+      peerFindings(finding.index()).put(report.node(), finding);
     }
-    trim(heard, HEARD);
+    trim(peerFindings, MAX_PEER_POINTS);
   }
 
-  private Map<String, Finding> heard(long index) {
-    return heard.computeIfAbsent(index, _ -> new HashMap<>());
+  private Map<String, Finding> peerFindings(long index) {
+    return peerFindings.computeIfAbsent(index, _ -> new HashMap<>());
   }
 
   // ---- what follows
@@ -199,7 +199,7 @@ public final class Comparisons {
   }
 
   private Optional<String> evaluate(Point point, Set<String> voters) {
-    Map<String, Finding> others = new HashMap<>(heard.getOrDefault(point.index(), Map.of()));
+    Map<String, Finding> others = new HashMap<>(peerFindings.getOrDefault(point.index(), Map.of()));
     others.keySet().retainAll(voters);
     int size = voters.size();
     Map<String, Vote> memory = point.memoryVotes(self, others);
@@ -224,12 +224,12 @@ public final class Comparisons {
       case Verdict.Minority(int size) -> Optional.of("its " + what + " at position " + point.position()
           + (votes.get(self) instanceof Vote.Broken ? " cannot be read" : differ(what)) + ", while " + size + " of "
           + voters + " members agree with each other" + (what.equals(MEMORY) ? "" : point.fault()));
-      case Verdict.Agreed(Set<String> odd) -> {
-        agreed(point, what, votes, odd);
+      case Verdict.Agreed(Set<String> dissenters) -> {
+        agreed(point, what, votes, dissenters);
         yield Optional.empty();
       }
       case Verdict.Disputed(List<Set<String>> sides) -> {
-        if (point.disputed() >= PATIENT_ROUNDS || votes.size() == voters) {
+        if (point.disputed() >= DISPUTE_ROUNDS || votes.size() == voters) {
           dispute(point, what, sides);
         }
         yield Optional.empty();
@@ -238,7 +238,7 @@ public final class Comparisons {
     };
   }
 
-  private void agreed(Point point, String what, Map<String, Vote> votes, Set<String> odd) {
+  private void agreed(Point point, String what, Map<String, Vote> votes, Set<String> dissenters) {
     // A complete pass covers all earlier rows, whichever range they were in.
     long since = what.equals(MEMORY) ? 0 : passes.agreed(point.index(), what);
     disputes.entrySet().removeIf(dispute -> {
@@ -250,7 +250,7 @@ public final class Comparisons {
       return over;
     });
     votes.forEach((node, vote) -> {
-      if (odd.contains(node)) {
+      if (dissenters.contains(node)) {
         String before = suspicions.computeIfAbsent(node, _ -> new LinkedHashMap<>()).putIfAbsent(what,
             "its " + what + " at position " + point.position() + differ(what)
                 + " from the majority, so it will fence itself");

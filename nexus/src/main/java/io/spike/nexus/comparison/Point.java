@@ -56,18 +56,18 @@ final class Point {
     fault = what;
   }
 
-  /** Votes on in-memory state; {@code heard} holds the other nodes' findings by name. */
-  Map<String, Vote> memoryVotes(String self, Map<String, Finding> heard) {
+  /** Votes on in-memory state; {@code peerFindings} holds the other nodes' findings by name. */
+  Map<String, Vote> memoryVotes(String self, Map<String, Finding> peerFindings) {
     Map<String, Vote> votes = new HashMap<>();
-    heard.forEach((node, finding) -> votes.put(node, finding.state()));
+    peerFindings.forEach((node, finding) -> votes.put(node, finding.state()));
     votes.put(self, finding().state());
     return votes;
   }
 
   /** Votes on rows, of those that have read them. */
-  Map<String, Vote> rowVotes(String self, Map<String, Finding> heard) {
+  Map<String, Vote> rowVotes(String self, Map<String, Finding> peerFindings) {
     Map<String, Vote> votes = new HashMap<>();
-    heard.forEach((node, finding) -> finding.rows().ifPresent(vote -> votes.put(node, vote)));
+    peerFindings.forEach((node, finding) -> finding.rows().ifPresent(vote -> votes.put(node, vote)));
     rows.ifPresent(vote -> votes.put(self, vote));
     return votes;
   }

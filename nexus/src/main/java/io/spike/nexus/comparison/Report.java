@@ -15,9 +15,9 @@ import java.util.Optional;
  * The findings that nodes exchange, used as both request and response.
  *
  * @param node the sender's configured name
- * @param life a number unique to this start of the sender's process
+ * @param incarnation a number unique to this start of the sender's process
  */
-record Report(String node, long life, long applied, List<Finding> findings) {
+record Report(String node, long incarnation, long applied, List<Finding> findings) {
 
   private static final int FORMAT = 1;
   private static final int MAX = 64;
@@ -36,7 +36,7 @@ record Report(String node, long life, long applied, List<Finding> findings) {
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       out.writeByte(FORMAT);
       out.writeUTF(node);
-      out.writeLong(life);
+      out.writeLong(incarnation);
       out.writeLong(applied);
       out.writeByte(findings.size());
       for (Finding finding : findings) {
@@ -70,7 +70,7 @@ record Report(String node, long life, long applied, List<Finding> findings) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       require(in.readUnsignedByte() == FORMAT);
       String node = in.readUTF();
-      long life = in.readLong();
+      long incarnation = in.readLong();
       long applied = in.readLong();
       int count = in.readUnsignedByte();
       require(count <= MAX);
@@ -78,7 +78,7 @@ record Report(String node, long life, long applied, List<Finding> findings) {
       for (int i = 0; i < count; i++) {
         findings.add(new Finding(in.readLong(), read(in).orElseThrow(Report::malformed), read(in)));
       }
-      return new Report(node, life, applied, findings);
+      return new Report(node, incarnation, applied, findings);
     } catch (IOException _) {
       throw malformed();
     }

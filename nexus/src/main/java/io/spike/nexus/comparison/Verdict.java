@@ -10,8 +10,8 @@ import java.util.Set;
 /** The outcome of the votes on one item, as a pure function of them. Only a majority of all members decides. */
 sealed interface Verdict {
 
-  /** A majority of all members agrees, and this node does not contradict it; the {@code odd} nodes do. */
-  record Agreed(Set<String> odd) implements Verdict {}
+  /** A majority of all members agrees, and this node does not contradict it; the {@code dissenters} nodes do. */
+  record Agreed(Set<String> dissenters) implements Verdict {}
 
   /** A majority of {@code size} members agrees, and this node's data differs or is unreadable. */
   record Minority(int size) implements Verdict {}
@@ -33,32 +33,32 @@ sealed interface Verdict {
    * @param votes by node; missing ones may still arrive
    */
   static Verdict of(int members, String self, Map<String, Vote> votes) {
-    Map<String, Set<String>> camps = new HashMap<>();
+    Map<String, Set<String>> groups = new HashMap<>();
     Set<String> broken = new HashSet<>();
     votes.forEach((node, vote) -> {
       switch (vote) {
-        case Vote.Holds(String hash) -> camps.computeIfAbsent(hash, _ -> new HashSet<>()).add(node);
+        case Vote.Holds(String hash) -> groups.computeIfAbsent(hash, _ -> new HashSet<>()).add(node);
         case Vote.Broken _ -> broken.add(node);
         case Vote.Abstains _ -> {
         }
       }
     });
-    for (Set<String> camp : camps.values()) {
-      if (camp.size() > members / 2) {
-        return majority(camp, camps, broken, self);
+    for (Set<String> group : groups.values()) {
+      if (group.size() > members / 2) {
+        return majority(group, groups, broken, self);
       }
     }
-    if (camps.size() > 1 || !broken.isEmpty()) {
-      List<Set<String>> sides = new ArrayList<>(camps.values());
+    if (groups.size() > 1 || !broken.isEmpty()) {
+      List<Set<String>> sides = new ArrayList<>(groups.values());
       broken.forEach(node -> sides.add(Set.of(node)));
       return new Disputed(sides);
     }
     return new Open();
   }
 
-  private static Verdict majority(Set<String> camp, Map<String, Set<String>> camps, Set<String> broken, String self) {
-    Set<String> odd = new HashSet<>(broken);
-    camps.values().stream().filter(other -> other != camp).forEach(odd::addAll);
-    return odd.contains(self) ? new Minority(camp.size()) : new Agreed(Set.copyOf(odd));
+  private static Verdict majority(Set<String> group, Map<String, Set<String>> groups, Set<String> broken, String self) {
+    Set<String> dissenters = new HashSet<>(broken);
+    groups.values().stream().filter(other -> other != group).forEach(dissenters::addAll);
+    return dissenters.contains(self) ? new Minority(group.size()) : new Agreed(Set.copyOf(dissenters));
   }
 }

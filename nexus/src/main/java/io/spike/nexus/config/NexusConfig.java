@@ -62,7 +62,7 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   private static final int MAX_SHARD_INDEX = 65_535;
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration MONTH = Duration.ofDays(31);
-  private static final Duration LONGEST_ROTATION = Duration.ofDays(3650);
+  private static final Duration MAX_ROTATION_INTERVAL = Duration.ofDays(3650);
   private static final int MAX_VERSIONS = 1000;
   private static final int MAX_BACKUPS = 400;
   private static final int MAX_ENTRIES = 100_000_000;
@@ -94,12 +94,12 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
    * Authentication for clients that do not present a certificate with each request.
    *
    * @param vaultBind the listen address for Vault clients without a certificate; null to disable
-   * @param tokenLife the token TTL
+   * @param tokenTtl the token TTL
    * @param jwtAudience the audience of JWT-SVIDs accepted for login; empty to disable
    * @param jwtTenant the tenant to which JWT logins are confined
    * @param console the web console on the token listener; null to disable
    */
-  public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenLife, String jwtAudience,
+  public record Logins(@Nullable InetSocketAddress vaultBind, Duration tokenTtl, String jwtAudience,
       String jwtTenant, @Nullable ConsoleSite console) {}
 
   private static Logins logins(Sources sources) throws ConfigException {
@@ -374,11 +374,11 @@ public record NexusConfig(ServerSettings common, InetSocketAddress bind,
   }
 
   private static Duration rotationInterval(Sources sources, ServerSetting setting) throws ConfigException {
-    return sources.get(setting) == null ? Duration.ZERO : sources.duration(setting, LONGEST_ROTATION);
+    return sources.get(setting) == null ? Duration.ZERO : sources.duration(setting, MAX_ROTATION_INTERVAL);
   }
 
-  private static Duration atLeastASecond(Sources sources, ServerSetting setting, Duration most) throws ConfigException {
-    Duration value = sources.duration(setting, most);
+  private static Duration atLeastASecond(Sources sources, ServerSetting setting, Duration max) throws ConfigException {
+    Duration value = sources.duration(setting, max);
     if (value.compareTo(Duration.ofSeconds(1)) < 0) {
       throw new ConfigException(sources.nameOf(setting) + " must be at least 1s");
     }

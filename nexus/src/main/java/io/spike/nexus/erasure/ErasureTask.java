@@ -35,13 +35,13 @@ import org.slf4j.LoggerFactory;
 public final class ErasureTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ErasureTask.class);
-  private static final Duration LOOK = Duration.ofMillis(500);
-  private static final Duration FIRST_LOOK = Duration.ofMillis(50);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(50);
   private static final Duration CONFIRM = Duration.ofSeconds(2);
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
-  private static final Duration ASK_PEERS = Duration.ofMillis(500);
-  private static final Duration BETWEEN_ASKING = Duration.ofSeconds(2);
-  private static final Duration RECORD = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration PEER_POLL_INTERVAL = Duration.ofSeconds(2);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final EventStore store;
   private final RaftNode raft;
@@ -53,13 +53,13 @@ public final class ErasureTask implements AutoCloseable {
   /** The earliest start of the next job, in {@link System#nanoTime} because the wall clock may be set back. */
   private long nextStart = System.nanoTime();
   /** Likewise for the next query to other nodes. */
-  private long nextAsking = nextStart;
+  private long nextPeerPoll = nextStart;
   /** The last seen value of {@link RaftNode#inherited}. */
   private long inherited;
   /** What this node had erased earlier; the files it kept are still clean up to this point. */
   private long erasedBefore;
   /** True until this node has caught up on everything acknowledged before it started. */
-  private volatile boolean unaware = true;
+  private volatile boolean needsCatchUp = true;
   private volatile boolean behind;
 
   /**
@@ -83,7 +83,7 @@ public final class ErasureTask implements AutoCloseable {
     this.self = self;
     this.interval = interval;
     this.padding = new LogPaddingSchedule(self);
-    this.running = PeriodicTask.of("erasure", LOOK, this::look).afterFailure(AFTER_FAILURE).asHeavy().start();
+    this.running = PeriodicTask.of("erasure", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).asHeavy().start();
   }
 
   /**
@@ -91,7 +91,7 @@ public final class ErasureTask implements AutoCloseable {
    * and that another node has erased, or it cannot tell yet. Never blocks.
    */
   public Optional<String> obstacle() {
-    if (unaware) {
+    if (needsCatchUp) {
       return Optional.of("still checking whether values were destroyed while this node was offline");
     }
     return behind || raft.files().lastInheritance() != 0
@@ -99,13 +99,13 @@ public final class ErasureTask implements AutoCloseable {
         : Optional.empty();
   }
 
-  private Duration look() throws IOException, UnavailableException, InterruptedException {
-    Duration pause = unaware ? FIRST_LOOK : LOOK;
-    goOn();
+  private Duration tick() throws IOException, UnavailableException, InterruptedException {
+    Duration pause = needsCatchUp ? STARTUP_POLL_INTERVAL : POLL_INTERVAL;
+    advance();
     return pause;
   }
 
-  private void goOn() throws IOException, UnavailableException, InterruptedException {
+  private void advance() throws IOException, UnavailableException, InterruptedException {
     Cluster cluster = store.state().cluster();
     RaftStatus status = raft.status();
     if (cluster == null || status.leader() == null) {
@@ -115,9 +115,9 @@ public final class ErasureTask implements AutoCloseable {
       // The files were replaced, so earlier progress no longer applies.
       inherited = raft.files().lastInheritance();
       job = null;
-      unaware = true;
+      needsCatchUp = true;
     }
-    if (unaware && !learn()) {
+    if (needsCatchUp && !catchUp()) {
       return;
     }
     Map<String, Long> erased = store.log().erasures();
@@ -125,7 +125,7 @@ public final class ErasureTask implements AutoCloseable {
       start();
     }
     if (status.ready()) {
-      fill(erased);
+      padLog(erased);
     } else {
       padding.clear();
     }
@@ -135,7 +135,7 @@ public final class ErasureTask implements AutoCloseable {
   }
 
   /** Checks once, on a state that includes every acknowledged destroy; returns false if there is no such state yet. */
-  private boolean learn() throws IOException, InterruptedException {
+  private boolean catchUp() throws IOException, InterruptedException {
     try {
       Await.on(raft.confirmRead(Instant.now().plus(CONFIRM)), Instant.now().plus(CONFIRM).plus(CONFIRM));
     } catch (InterruptedException e) {
@@ -162,7 +162,7 @@ public final class ErasureTask implements AutoCloseable {
       }
     }
     behind = isBehind(cluster.removed(), erased);
-    unaware = false;
+    needsCatchUp = false;
     return true;
   }
 
@@ -188,29 +188,29 @@ public final class ErasureTask implements AutoCloseable {
     store.log().purgeRemoved();
     job = new Job(target, index, inherited == 0 || erasedBefore < target);
     nextStart = System.nanoTime() + interval.toNanos();
-    nextAsking = System.nanoTime();
+    nextPeerPoll = System.nanoTime();
   }
 
   /** Pads the Raft log for this node's job, and for nodes that lag on one that this node has finished. */
-  private void fill(Map<String, Long> erased) throws UnavailableException, InterruptedException {
+  private void padLog(Map<String, Long> erased) throws UnavailableException, InterruptedException {
     long target = job != null ? job.target : erased.getOrDefault(self, 0L);
     if (raft.members().stream().noneMatch(member -> erased.getOrDefault(member, 0L) < target)
-        || System.nanoTime() - nextAsking < 0) {
+        || System.nanoTime() - nextPeerPoll < 0) {
       return;
     }
-    nextAsking = System.nanoTime() + BETWEEN_ASKING.toNanos();
-    Set<String> late = reachable().stream().filter(member -> erased.getOrDefault(member, 0L) < target)
+    nextPeerPoll = System.nanoTime() + PEER_POLL_INTERVAL.toNanos();
+    Set<String> lagging = reachable().stream().filter(member -> erased.getOrDefault(member, 0L) < target)
         .collect(Collectors.toSet());
-    if (padding.isDue(target, late, System.nanoTime())) {
+    if (padding.isDue(target, lagging, System.nanoTime())) {
       raft.padLog();
-      padding.filled(late, System.nanoTime());
+      padding.markPadded(lagging, System.nanoTime());
     }
   }
 
   /** This node and the peers that respond. */
   private Set<String> reachable() throws InterruptedException {
     try {
-      return Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS)).stream()
+      return Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
           .filter(PeerReport::reachable).map(PeerReport::id).collect(Collectors.toSet());
     } catch (InterruptedException e) {
       throw e;
@@ -238,7 +238,7 @@ public final class ErasureTask implements AutoCloseable {
   }
 
   private boolean record(long target) throws InterruptedException {
-    Instant deadline = Instant.now().plus(RECORD);
+    Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
     try {
       Outcome outcome = Outcome
           .decode(Await.on(raft.submit(store.control().erasure(self, target), deadline), deadline));

@@ -10,13 +10,13 @@ import java.time.Duration;
  */
 public final class IndexCompactionTask implements AutoCloseable {
 
-  private static final Duration SHORTEST = Duration.ofSeconds(1);
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
   private final RunningTask running;
 
   /** Compacts at most once an {@code interval}. */
   public IndexCompactionTask(AuditIndex index, Duration interval) {
-    this.running = PeriodicTask.every("index-compaction", interval.compareTo(SHORTEST) < 0 ? SHORTEST : interval,
+    this.running = PeriodicTask.every("index-compaction", interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval,
         index::dropRemoved).asHeavy().start();
   }
 

@@ -17,8 +17,8 @@ final class LogPaddingSchedule {
   static final Duration SETTLING = Duration.ofSeconds(5);
   /** A node that has not recorded its erasure by then may have started too late to use the padding. */
   static final Duration FIRST_PAUSE = Duration.ofSeconds(20);
-  static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
-  private static final Backoff BACKOFF = Backoff.of(FIRST_PAUSE, LONGEST_PAUSE);
+  static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+  private static final Backoff BACKOFF = Backoff.of(FIRST_PAUSE, MAX_PAUSE);
 
   /** @param at a {@link System#nanoTime} value, like every {@code now} in this class */
   private record Next(long at, long retries) {}
@@ -41,22 +41,22 @@ final class LogPaddingSchedule {
    * Whether to pad now.
    *
    * @param upTo the erasure target; a new target resets the backoff
-   * @param late the reachable nodes that have not erased it
+   * @param lagging the reachable nodes that have not erased it
    */
-  boolean isDue(long upTo, Set<String> late, long now) {
+  boolean isDue(long upTo, Set<String> lagging, long now) {
     if (upTo != target) {
       next.clear();
       target = upTo;
     }
-    for (String node : late) {
+    for (String node : lagging) {
       next.putIfAbsent(node, new Next(node.equals(self) ? now : now + SETTLING.toNanos(), 0));
     }
-    return late.stream().anyMatch(node -> now - Objects.requireNonNull(next.get(node)).at >= 0);
+    return lagging.stream().anyMatch(node -> now - Objects.requireNonNull(next.get(node)).at >= 0);
   }
 
   /** Records that the log was padded for these nodes, previously passed to {@link #isDue}. */
-  void filled(Set<String> late, long now) {
-    for (String node : late) {
+  void markPadded(Set<String> lagging, long now) {
+    for (String node : lagging) {
       next.computeIfPresent(node,
           (_, before) -> new Next(now + BACKOFF.delay(before.retries).toNanos(), before.retries + 1));
     }

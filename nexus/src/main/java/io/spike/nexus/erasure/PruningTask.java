@@ -32,18 +32,18 @@ import org.slf4j.LoggerFactory;
 public final class PruningTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(PruningTask.class);
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration BETWEEN_STEPS = Duration.ofMillis(100);
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
-  private static final Duration WRITE = Duration.ofSeconds(10);
-  private static final Duration EVERY = Duration.ofDays(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration SCAN_INTERVAL = Duration.ofDays(1);
   /** Log entries scanned per step. */
   private static final int ENTRIES = 1000;
   /** Secrets per proposal; kept small because applying it examines each value. */
   private static final int SECRETS = 10;
 
   private final EventStore store;
-  private final RunCondition turn;
+  private final RunCondition condition;
   private final Writer writer;
   private final QuietTime quiet;
   private final Caller self;
@@ -63,27 +63,27 @@ public final class PruningTask implements AutoCloseable {
    */
   public PruningTask(EventStore store, RaftNode raft, Writer writer, Duration delay, String self) {
     this.store = store;
-    this.turn = RunCondition.ofLeaderWithKeys(store, raft);
+    this.condition = RunCondition.ofLeaderWithKeys(store, raft);
     this.writer = writer;
     this.quiet = new QuietTime(delay, System.nanoTime());
     this.self = new Caller(self, "the history time is over", "");
-    this.running = PeriodicTask.of("pruning", LOOK, this::look).afterFailure(AFTER_FAILURE).start();
+    this.running = PeriodicTask.of("pruning", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).start();
   }
 
   /** Runs the next step, if any. */
-  private Duration look() throws Exception {
+  private Duration tick() throws Exception {
     LogState view = store.state();
     // Followers must track log time too.
-    boolean isQuiet = quiet.holds(view.logTime(), System.nanoTime());
-    if (isQuiet || !turn.isMine()) {
-      return LOOK;
+    boolean isQuiet = quiet.isActive(view.logTime(), System.nanoTime());
+    if (isQuiet || !condition.isMet()) {
+      return POLL_INTERVAL;
     }
     if (done >= end && view.logTime() >= next) {
       end = store.prunable().end(view);
-      next = view.logTime() + EVERY.toNanos();
+      next = view.logTime() + SCAN_INTERVAL.toNanos();
     }
     if (done >= end) {
-      return LOOK;
+      return POLL_INTERVAL;
     }
     PrunableValues.Step step = store.prunable().step(done, end, ENTRIES);
     for (Map.Entry<Integer, List<Mutation>> mutations : step.mutations().entrySet()) {
@@ -98,7 +98,7 @@ public final class PruningTask implements AutoCloseable {
 
   /** Atomic: if one secret has changed concurrently, the proposal is rejected and the step is repeated. */
   private void prune(int tenant, List<Mutation> mutations) throws Exception {
-    writer.write(UUID.randomUUID().toString(), mutations, Instant.now().plus(WRITE),
+    writer.write(UUID.randomUUID().toString(), mutations, Instant.now().plus(WRITE_TIMEOUT),
         _ -> new Writer.Authorized(tenant, self));
     LOG.info("pruned old values of {} secrets of tenant {}", mutations.size(), tenant);
   }

@@ -19,7 +19,7 @@ final class QuietTime {
   }
 
   /** Whether the pause is in effect; {@code logTime} is 0 while there is no log. */
-  boolean holds(long logTime, long now) {
+  boolean isActive(long logTime, long now) {
     if (seen != 0 && logTime - seen > length) {
       until = now + length;
     }

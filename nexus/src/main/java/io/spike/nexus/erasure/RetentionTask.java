@@ -34,22 +34,22 @@ import org.slf4j.LoggerFactory;
 public final class RetentionTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RetentionTask.class);
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration BETWEEN_STEPS = Duration.ofMillis(100);
-  private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
-  private static final Duration WRITE = Duration.ofSeconds(10);
-  private static final Duration EVERY = Duration.ofDays(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration SCAN_INTERVAL = Duration.ofDays(1);
   /** Log entries scanned per step. */
   private static final int ENTRIES = 1000;
 
   private final EventStore store;
-  private final RunCondition turn;
+  private final RunCondition condition;
   private final Writer writer;
   private final QuietTime quiet;
   private final Caller self;
   private final RunningTask running;
   /** The retention settings when the current scans began. */
-  private Map<Category, Integer> metadata = Map.of();
+  private Map<Category, Integer> retentionDays = Map.of();
   /** For each retention period in days, the entry up to which all expired records are removed. */
   private final Map<Integer, Long> done = new HashMap<>();
   /** Where today's unfinished scans end, by retention period in days. */
@@ -65,31 +65,31 @@ public final class RetentionTask implements AutoCloseable {
    */
   public RetentionTask(EventStore store, RaftNode raft, Writer writer, Duration delay, String self) {
     this.store = store;
-    this.turn = RunCondition.ofLeaderWithKeys(store, raft);
+    this.condition = RunCondition.ofLeaderWithKeys(store, raft);
     this.writer = writer;
     this.quiet = new QuietTime(delay, System.nanoTime());
     this.self = new Caller(self, "its time is over", "");
-    this.running = PeriodicTask.of("retention", LOOK, this::look).afterFailure(AFTER_FAILURE).start();
+    this.running = PeriodicTask.of("retention", POLL_INTERVAL, this::tick).afterFailure(RETRY_DELAY).start();
   }
 
   /** Runs the next step, if any. */
-  private Duration look() throws Exception {
+  private Duration tick() throws Exception {
     LogState view = store.state();
     // Followers must track log time too.
-    boolean isQuiet = quiet.holds(view.logTime(), System.nanoTime());
-    if (isQuiet || !turn.isMine()) {
-      return LOOK;
+    boolean isQuiet = quiet.isActive(view.logTime(), System.nanoTime());
+    if (isQuiet || !condition.isMet()) {
+      return POLL_INTERVAL;
     }
     begin(view);
-    Map.Entry<Integer, Long> walk = ends.firstEntry();
-    if (walk == null) {
-      return LOOK;
+    Map.Entry<Integer, Long> scan = ends.firstEntry();
+    if (scan == null) {
+      return POLL_INTERVAL;
     }
-    int days = walk.getKey();
-    long end = walk.getValue();
+    int days = scan.getKey();
+    long end = scan.getValue();
     long from = done.getOrDefault(days, 0L);
     long upTo = Math.min(end, from + ENTRIES);
-    for (Map.Entry<Category, List<Long>> found : store.expired().find(metadata, days, from, upTo).entrySet()) {
+    for (Map.Entry<Category, List<Long>> found : store.expired().find(retentionDays, days, from, upTo).entrySet()) {
       for (int at = 0; at < found.getValue().size(); at += RetentionHead.MAX_REMOVED) {
         remove(found.getKey(),
             found.getValue().subList(at, Math.min(found.getValue().size(), at + RetentionHead.MAX_REMOVED)));
@@ -105,30 +105,30 @@ public final class RetentionTask implements AutoCloseable {
   private void begin(LogState view) {
     ExpiredRecords expired = store.expired();
     Map<Category, Integer> now = expired.retentionDays();
-    if (!now.equals(metadata)) {
-      metadata = now;
+    if (!now.equals(retentionDays)) {
+      retentionDays = now;
       done.clear();
       next = 0;
     }
     if (view.logTime() >= next) {
       ends.clear();
-      for (int days : new TreeSet<>(metadata.values())) {
+      for (int days : new TreeSet<>(retentionDays.values())) {
         long end = expired.end(view, days);
         if (end > done.getOrDefault(days, 0L)) {
           ends.put(days, end);
         }
       }
-      next = view.logTime() + EVERY.toNanos();
+      next = view.logTime() + SCAN_INTERVAL.toNanos();
     }
   }
 
-  private void remove(Category place, List<Long> entries) throws Exception {
-    Outcome outcome = writer.control(() -> store.expired().propose(place, entries, self), Instant.now().plus(WRITE));
+  private void remove(Category group, List<Long> entries) throws Exception {
+    Outcome outcome = writer.control(() -> store.expired().propose(group, entries, self), Instant.now().plus(WRITE_TIMEOUT));
     if (outcome instanceof Outcome.Refused refused && !(refused.refusal() instanceof Refusal.NothingNew)) {
       throw new IOException(
-          "cannot remove expired audit records of tenant " + place.tenant() + ": " + refused.refusal());
+          "cannot remove expired audit records of tenant " + group.tenant() + ": " + refused.refusal());
     }
-    LOG.info("removed expired audit records ({}) of tenant {} from {} entries", place.kind(), place.tenant(),
+    LOG.info("removed expired audit records ({}) of tenant {} from {} entries", group.kind(), group.tenant(),
         entries.size());
   }
 

@@ -37,8 +37,8 @@ public final class AuthFeature {
     NexusConfig.Logins config = node.config().logins();
     registry = new IssuerRegistry(node.store(), node.config().roles(), node.clock());
     issuers = new Issuers(node.store(), node.tenants(), node.reader(), node.writer(), registry,
-        new IssuerRules(node.config().roles(), config.tokenLife(), Tokens.LATEST));
-    tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenLife());
+        new IssuerRules(node.config().roles(), config.tokenTtl(), Tokens.MAX_TTL));
+    tokens = new Tokens(node.store(), node.reader(), node.writer(), registry, node.clock(), config.tokenTtl());
     svids = new JwtSvids(identity, config.jwtAudience(), config.jwtTenant());
     logins = new Logins(registry, tokens, node.reader(), node.clock());
     chain = new AuthenticatorChain(tokens, svids, node.clock());

@@ -6,7 +6,7 @@ import io.spike.identity.SvidSource;
 import io.spike.nexus.api.spike.SpikeRoute;
 import io.spike.nexus.api.spike.TenantGrantRoutes;
 import io.spike.nexus.api.spike.TenantMoveRoutes;
-import io.spike.nexus.api.spike.TenantPartRoutes;
+import io.spike.nexus.api.spike.ScopeLimitRoutes;
 import io.spike.nexus.api.spike.TenantRoutes;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.log.Writer;
@@ -14,8 +14,8 @@ import io.spike.nexus.move.TenantExport;
 import io.spike.nexus.move.TenantImport;
 import io.spike.nexus.move.TenantRestore;
 import io.spike.nexus.tenant.OperatorGrants;
-import io.spike.nexus.tenant.PartCounting;
-import io.spike.nexus.tenant.PartLimits;
+import io.spike.nexus.tenant.ScopeUsageTask;
+import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
 import java.util.ArrayList;
@@ -33,14 +33,14 @@ public final class TenantFeature {
   }
 
   public List<SpikeRoute<?>> routes(SecretFeature secrets, PolicyFeature policy, OperatorGrants grants,
-      PartCounting counting, SvidSource identity) {
+      ScopeUsageTask scopeUsage, SvidSource identity) {
     EventStore store = node.store();
     Reader reader = node.reader();
     Writer writer = node.writer();
     List<SpikeRoute<?>> routes = new ArrayList<>();
     routes.addAll(TenantRoutes.of(lifecycle, policy.policies));
     routes.addAll(TenantGrantRoutes.of(grants));
-    routes.addAll(TenantPartRoutes.of(new PartLimits(store, node.tenants(), reader, writer, counting)));
+    routes.addAll(ScopeLimitRoutes.of(new ScopeLimits(store, node.tenants(), reader, writer, scopeUsage)));
     routes.addAll(TenantMoveRoutes.of(new TenantRestore(store, reader, writer, secrets.metadata, node.clock()),
         new TenantExport(store, reader, AuditCodecs.HISTORY::encode),
         new TenantImport(store, reader, writer, secrets.imports, policy.policies, lifecycle, ValuesJson::areValues,

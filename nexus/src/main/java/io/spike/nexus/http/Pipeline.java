@@ -8,7 +8,7 @@ import io.spike.nexus.access.Credential;
 import io.spike.nexus.access.DeniedException;
 import io.spike.nexus.access.Permissions;
 import io.spike.nexus.access.TenantClosedException;
-import io.spike.nexus.audit.Answer;
+import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
@@ -88,7 +88,7 @@ final class Pipeline {
   /** A response that cannot be audited is not sent. */
   private HttpResponse recorded(Api api, Route<?> route, RequestContext notes, HttpResponse answer, Instant deadline) {
     // A streamed request may have run long, so it gets a new deadline.
-    Optional<Answer> record = notes.answer(answer, route.streamed() ? Call.deadlineFromNow() : deadline);
+    Optional<AccessEvent> record = notes.answer(answer, route.streamed() ? Call.deadlineFromNow() : deadline);
     if (record.isEmpty()) {
       return answer;
     }
@@ -216,13 +216,13 @@ final class Pipeline {
   /** Catches up before denying, because the permission may have been granted through another node. */
   private Caller authorize(Permissions permissions, Instant deadline) throws Exception {
     try {
-      return permissions.on(view.get());
+      return permissions.authorize(view.get());
     } catch (DeniedException e) {
       if (e.always()) {
         throw e;
       }
       confirmation.await(deadline);
-      return permissions.on(view.get());
+      return permissions.authorize(view.get());
     }
   }
 

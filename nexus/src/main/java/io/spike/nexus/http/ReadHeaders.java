@@ -26,7 +26,7 @@ final class ReadHeaders {
             ? Consistency.LINEARIZABLE
             : parsed(Headers.CONSISTENCY, consistency.get(), Consistency::parse),
         asOf(asOf));
-    if (mode.asOf() != null && !operation.asOfAnyTime()) {
+    if (mode.asOf() != null && !operation.supportsAsOf()) {
       throw Failure.badRequest(Headers.AS_OF + " is not supported for " + operation.word());
     }
     return mode;

@@ -5,7 +5,7 @@ import io.spike.identity.PeerRefusedException;
 import io.spike.nexus.access.Operation;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Permissions;
-import io.spike.nexus.audit.Answer;
+import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.call.Call;
 import io.spike.store.log.LogPosition;
 import io.spike.store.proposal.Caller;
@@ -81,8 +81,8 @@ final class RequestContext {
   /** Whether the response needs an access record because no log entry covers it. */
   boolean areForTheLog() {
     return call == null
-        ? operation != null && operation.recorded()
-        : !call.audit().isRecordedByEntry() && (operation != null && operation.recorded() || call.audit().hasDecryptedNames());
+        ? operation != null && operation.isRecorded()
+        : !call.audit().isRecordedByEntry() && (operation != null && operation.isRecorded() || call.audit().hasDecryptedNames());
   }
 
   /** The rule that allowed the response. For operations open to anyone, the service supplies it. */
@@ -91,11 +91,11 @@ final class RequestContext {
   }
 
   /** The access record for a response; empty if the caller was denied or nothing was executed. */
-  Optional<Answer> answer(HttpResponse given, Instant deadline) {
+  Optional<AccessEvent> answer(HttpResponse given, Instant deadline) {
     return permissions == null || caller == null || given.reason() != null
         ? Optional.empty()
         : Optional.of(
-            new Answer(permissions,
+            new AccessEvent(permissions,
                 new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject,
                 id.value(), begun,
                 given.status() < FIRST_ERROR ? "" : code(given),

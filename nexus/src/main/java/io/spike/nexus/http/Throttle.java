@@ -18,7 +18,7 @@ final class Throttle implements Call.Rates {
 
   /** Runs {@code handler}, after waiting in the queue if the call is routine work. */
   HttpResponse run(Call call, Callable<HttpResponse> handler) throws Exception {
-    if (!call.permissions().access().operation().takesTurns()) {
+    if (!call.permissions().access().operation().usesFairQueue()) {
       return handler.call();
     }
     try (FairQueue.Ticket ticket = queue.ask(call.permissions().access().tenant())) {

@@ -56,7 +56,7 @@ public final class AuditTrail {
   /** The same limit for queries that only count. */
   private static final int MAX_COUNTED = 100_000;
   /** How many entries an index may lag and still count as in use. */
-  private static final int NEAR = 1000;
+  private static final int MAX_LAG = 1000;
   /** How long a query waits for a lagging index. */
   private static final int TIMEOUT = 2;
 
@@ -77,20 +77,20 @@ public final class AuditTrail {
 
   /** Computes a result from the index. */
   interface Query<T> {
-    T on(IndexReader found, ReadView view) throws Exception;
+    T on(IndexReader indexReader, ReadView view) throws Exception;
   }
 
   /** Queries an index that is at least as current as the view. Rejects point-in-time requests. */
-  <T> Result<T> ask(Call call, Query<T> question) throws Exception {
+  <T> Result<T> run(Call call, Query<T> query) throws Exception {
     if (call.mode().asOf() != null) {
       throw Failure.badRequest("this audit query supports only the current state; run it without " + Headers.AS_OF
           + " and outside 'spike audit replay'");
     }
-    return askAsOf(call, question);
+    return runAsOf(call, query);
   }
 
   /** Like {@code ask}, for queries that take their time-dependent part from the view. */
-  <T> Result<T> askAsOf(Call call, Query<T> question) throws Exception {
+  <T> Result<T> runAsOf(Call call, Query<T> query) throws Exception {
     return reader.read(call, view -> {
       long newest = view.state().sequence();
       Instant timeout = Instant.now().plusSeconds(TIMEOUT);
@@ -99,9 +99,9 @@ public final class AuditTrail {
         throw Failure.notReady(Reason.LAGGING, "the audit index is being built: "
             + (newest - index.position()) + " entries remaining; retry later");
       }
-      T answer;
+      T result;
       try {
-        answer = question.on(index.read(), view);
+        result = query.on(index.read(), view);
       } catch (UncheckedIOException e) {
         if (index.isDamaged()) {
           throw Failure.notReady(Reason.LAGGING, "the audit index is corrupt and will be rebuilt; retry later");
@@ -111,7 +111,7 @@ public final class AuditTrail {
       if (index.builds() != builds) {
         throw Failure.notReady(Reason.LAGGING, "the audit index was rebuilt during the query; retry");
       }
-      return answer;
+      return result;
     });
   }
 
@@ -122,12 +122,12 @@ public final class AuditTrail {
    * @throws TenantClosedException if that is because it is sealed or erased
    */
   @Nullable
-  Integer confined(Call call, @Nullable String asked) throws Exception {
+  Integer visibleTenant(Call call, @Nullable String requested) throws Exception {
     Optional<String> own = call.principal().scope().map(Scope::tenant);
-    if (own.isPresent() && asked != null && !own.get().equals(asked)) {
+    if (own.isPresent() && requested != null && !own.get().equals(requested)) {
       call.permissions().deny("outside scope of tenant " + own.get());
     }
-    String name = own.orElse(asked);
+    String name = own.orElse(requested);
     if (name == null) {
       return null;
     }
@@ -145,17 +145,17 @@ public final class AuditTrail {
 
   /** Returns a page of matching records, or their count. */
   public Result<AuditPage> query(Call call, AuditQuery query) throws Exception {
-    return ask(call, (found, view) -> {
-      AuditFilter filter = filter(confined(call, query.tenant()), query);
-      requireKnownNode(query.node(), found);
-      return query.groupBy().isEmpty() ? page(found, filter, query, view.state()) : counted(found, filter, query);
+    return run(call, (indexReader, view) -> {
+      AuditFilter filter = filter(visibleTenant(call, query.tenant()), query);
+      requireKnownNode(query.node(), indexReader);
+      return query.groupBy().isEmpty() ? page(indexReader, filter, query, view.state()) : count(indexReader, filter, query);
     });
   }
 
-  private void requireKnownNode(String node, IndexReader found) throws Failure {
+  private void requireKnownNode(String node, IndexReader indexReader) throws Failure {
     if (!node.isEmpty()) {
       Set<String> known = new TreeSet<>(members.get());
-      known.addAll(found.nodes());
+      known.addAll(indexReader.nodes());
       if (!known.contains(node)) {
         throw Failure.badRequest("node must be one of " + String.join(", ", known));
       }
@@ -163,13 +163,13 @@ public final class AuditTrail {
   }
 
   /** The gaps in a result built from the records that {@code filter} selects; call after reading the index. */
-  List<AuditGap> gaps(AuditFilter filter, IndexReader found) {
-    return coverage.gaps(filter, found);
+  List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader) {
+    return coverage.gaps(filter, indexReader);
   }
 
   /** The same for a result that depends on the operation and path of each denial. */
-  List<AuditGap> gapsInDetails(AuditFilter filter, IndexReader found) {
-    return coverage.gaps(filter, found, true);
+  List<AuditGap> gapsInDetails(AuditFilter filter, IndexReader indexReader) {
+    return coverage.gaps(filter, indexReader, true);
   }
 
   private static AuditFilter filter(@Nullable Integer tenant, AuditQuery query) {
@@ -182,15 +182,15 @@ public final class AuditTrail {
     return time == null ? 0 : Clocks.nanos(time);
   }
 
-  private AuditPage page(IndexReader found, AuditFilter filter, AuditQuery query, LogState state) throws Failure {
+  private AuditPage page(IndexReader indexReader, AuditFilter filter, AuditQuery query, LogState state) throws Failure {
     long limit = query.limit() == 0 ? Limits.MAX_AUDIT_RECORDS : query.limit();
     List<AuditRecord> records = new ArrayList<>();
-    IndexedRecord.Position last = found.scan(filter, place(query.after()), MAX_SCANNED, record -> {
+    IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_SCANNED, record -> {
       records.add(record(record));
       return records.size() < limit;
     });
-    return new AuditPage(records, List.of(), next(last), first(filter, state), last(filter, state), null,
-        gaps(filter, found), query.login());
+    return new AuditPage(records, List.of(), encodeCursor(last), first(filter, state), last(filter, state), null,
+        gaps(filter, indexReader), query.login());
   }
 
   /** Starts one entry before the requested range, to show that none is missing at its start. */
@@ -200,42 +200,42 @@ public final class AuditTrail {
   }
 
   private long last(AuditFilter filter, LogState state) {
-    long behind = filter.until() == 0 ? state.sequence() : store.history().sequenceAt(filter.until() - 1, state) + 1;
-    return Math.min(state.sequence(), filter.to() == 0 ? behind : Math.min(behind, filter.to()));
+    long after = filter.until() == 0 ? state.sequence() : store.history().sequenceAt(filter.until() - 1, state) + 1;
+    return Math.min(state.sequence(), filter.to() == 0 ? after : Math.min(after, filter.to()));
   }
 
-  private AuditPage counted(IndexReader found, AuditFilter filter, AuditQuery query) throws Failure {
+  private AuditPage count(IndexReader indexReader, AuditFilter filter, AuditQuery query) throws Failure {
     Map<String, Long> counts = new TreeMap<>();
-    IndexedRecord.Position last = found.scan(filter, place(query.after()), MAX_COUNTED, record -> {
+    IndexedRecord.Position last = indexReader.scan(filter, decodeCursor(query.after()), MAX_COUNTED, record -> {
       counts.merge(key(query.groupBy(), record), (long) record.access().count(), Long::sum);
       return true;
     });
     return new AuditPage(List.of(),
         counts.entrySet().stream().map(each -> new AuditPage.Group(each.getKey(), each.getValue())).toList(),
-        next(last), 0, 0, null, gaps(filter, found), query.login());
+        encodeCursor(last), 0, 0, null, gaps(filter, indexReader), query.login());
   }
 
   private String key(String groupBy, IndexedRecord record) {
-    AccessRecord what = record.access();
+    AccessRecord access = record.access();
     return switch (groupBy) {
-      case "actor" -> what.actor();
-      case "login" -> what.login();
-      case "path" -> what.path();
+      case "actor" -> access.actor();
+      case "login" -> access.login();
+      case "path" -> access.path();
       case "tenant" -> tenant(record);
-      case "operation" -> what.operation();
-      case "outcome" -> what.outcome().isEmpty() ? AuditFilter.DONE : what.outcome();
-      case "policy" -> what.policy();
+      case "operation" -> access.operation();
+      case "outcome" -> access.outcome().isEmpty() ? AuditFilter.DONE : access.outcome();
+      case "policy" -> access.policy();
       case "node" -> record.node();
-      case "day" -> Clocks.instant(what.last()).toString().substring(0, "2026-01-02".length());
-      case "hour" -> Clocks.instant(what.last()).toString().substring(0, "2026-01-02T03".length()) + ":00Z";
-      case "minute" -> Clocks.instant(what.last()).toString().substring(0, "2026-01-02T03:04".length()) + "Z";
+      case "day" -> Clocks.instant(access.last()).toString().substring(0, "2026-01-02".length());
+      case "hour" -> Clocks.instant(access.last()).toString().substring(0, "2026-01-02T03".length()) + ":00Z";
+      case "minute" -> Clocks.instant(access.last()).toString().substring(0, "2026-01-02T03:04".length()) + "Z";
       default -> AuditQuery.ALL;
     };
   }
 
   /** When a secret's values were last read; empty if never, or if the index lags or is unreadable. */
   public Optional<Instant> lastRead(String path) {
-    if (!isNear()) {
+    if (!isCaughtUp()) {
       return Optional.empty();
     }
     try {
@@ -247,17 +247,17 @@ public final class AuditTrail {
     }
   }
 
-  private boolean isNear() {
-    return store.state().sequence() - index.position() < NEAR;
+  private boolean isCaughtUp() {
+    return store.state().sequence() - index.position() < MAX_LAG;
   }
 
   /** Converts an indexed record to its API form. */
   AuditRecord record(IndexedRecord record) {
-    AccessRecord what = record.access();
+    AccessRecord access = record.access();
     return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.position().sequence()),
-        record.position().ordinal(), Clocks.instant(what.time()), Clocks.instant(what.last()), what.count(),
-        tenant(record), what.actor(), what.operation(), what.path(), what.version(),
-        what.policy(), what.outcome(), record.node(), what.request(), what.address(), what.presenter(), what.login());
+        record.position().ordinal(), Clocks.instant(access.time()), Clocks.instant(access.last()), access.count(),
+        tenant(record), access.actor(), access.operation(), access.path(), access.version(),
+        access.policy(), access.outcome(), record.node(), access.request(), access.address(), access.presenter(), access.login());
   }
 
   private String tenant(IndexedRecord record) {
@@ -267,23 +267,23 @@ public final class AuditTrail {
   }
 
   /** The page token, which must not reveal a record that the caller may not see. */
-  String next(IndexedRecord.@Nullable Position last) {
+  String encodeCursor(IndexedRecord.@Nullable Position last) {
     if (last == null) {
       return "";
     }
-    byte[] place = ByteBuffer.allocate(8 + 8 + 4).putLong(last.time()).putLong(last.sequence()).putInt(last.ordinal())
+    byte[] bytes = ByteBuffer.allocate(8 + 8 + 4).putLong(last.time()).putLong(last.sequence()).putInt(last.ordinal())
         .array();
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(store.keys().cipherKeys(0).encrypt(place));
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(store.keys().cipherKeys(0).encrypt(bytes));
   }
 
-  IndexedRecord.@Nullable Position place(String next) throws Failure {
+  IndexedRecord.@Nullable Position decodeCursor(String next) throws Failure {
     if (next.isEmpty()) {
       return null;
     }
     try {
-      ByteBuffer place = ByteBuffer.wrap(store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(next), 0)
+      ByteBuffer bytes = ByteBuffer.wrap(store.keys().cipherKeys(0).decrypt(Base64.getUrlDecoder().decode(next), 0)
           .orElseThrow(IllegalArgumentException::new));
-      return new IndexedRecord.Position(place.getLong(), place.getLong(), place.getInt());
+      return new IndexedRecord.Position(bytes.getLong(), bytes.getLong(), bytes.getInt());
     } catch (IllegalArgumentException _) {
       throw Failure.badRequest("after must be the 'next' value from a previous response");
     }

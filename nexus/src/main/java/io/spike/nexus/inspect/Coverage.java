@@ -45,25 +45,25 @@ final class Coverage {
    * The gaps among the records that {@code filter} selects; call after reading the index. A filter confined to a tenant
    * gets only that tenant's gaps.
    */
-  List<AuditGap> gaps(AuditFilter filter, IndexReader found) {
+  List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader) {
     boolean byDetails = Stream.of(filter.operation(), filter.path(), filter.prefix(), filter.request(), filter.policy())
         .anyMatch(detail -> !detail.isEmpty()) || filter.login() != null;
-    return gaps(filter, found, byDetails && !filter.operation().startsWith("denial"));
+    return gaps(filter, indexReader, byDetails && !filter.operation().startsWith("denial"));
   }
 
   /** @param needsDenialDetails whether the query needs more than a count of denials */
-  List<AuditGap> gaps(AuditFilter filter, IndexReader found, boolean needsDenialDetails) {
+  List<AuditGap> gaps(AuditFilter filter, IndexReader indexReader, boolean needsDenialDetails) {
     LogState state = store.state();
     List<IndexedRecord> lostJournals = new ArrayList<>();
-    Map<Integer, IndexedRecord> missing = missing(filter, found, lostJournals);
+    Map<Integer, IndexedRecord> missing = missing(filter, indexReader, lostJournals);
     List<AuditGap> gaps = new ArrayList<>();
     for (int number : tenants(filter, state)) {
       Tenant tenant = state.tenants().get(number);
       if (tenant == null || !existedDuring(tenant, filter)) {
         continue;
       }
-      if (found.lacks(number)) {
-        gaps.add(closed(tenant));
+      if (indexReader.lacks(number)) {
+        gaps.add(unavailableGap(tenant));
       } else {
         expired(number, filter).ifPresent(gaps::add);
         Stream.concat(Stream.ofNullable(missing.get(number)),
@@ -73,16 +73,16 @@ final class Coverage {
       }
     }
     if (needsDenialDetails && selects(filter, Records.DENIALS)) {
-      found.overflow(filter).ifPresent(time -> gaps.add(aggregated(filter, time)));
+      indexReader.overflow(filter).ifPresent(time -> gaps.add(aggregated(filter, time)));
     }
     return gaps;
   }
 
   /** The gap of a tenant whose entries do not decrypt on this node; empty if they do. */
-  Optional<AuditGap> ifClosed(int tenant) {
+  Optional<AuditGap> gapIfUnavailable(int tenant) {
     return store.keys().isOpen(tenant)
         ? Optional.empty()
-        : Optional.ofNullable(store.state().tenants().get(tenant)).map(this::closed);
+        : Optional.ofNullable(store.state().tenants().get(tenant)).map(this::unavailableGap);
   }
 
   private Collection<Integer> tenants(AuditFilter filter, LogState state) {
@@ -118,7 +118,7 @@ final class Coverage {
     return filter.from() <= sequence && filter.since() <= logTime(sequence);
   }
 
-  private AuditGap closed(Tenant tenant) {
+  private AuditGap unavailableGap(Tenant tenant) {
     String name = name(tenant.number());
     return switch (tenant.state()) {
       case SEALED -> new AuditGap(AuditGap.TENANT_SEALED, name,
@@ -152,9 +152,9 @@ final class Coverage {
    *
    * @param lostJournals receives the gaps that name no tenant, newest first
    */
-  private static Map<Integer, IndexedRecord> missing(AuditFilter filter, IndexReader found, List<IndexedRecord> lostJournals) {
+  private static Map<Integer, IndexedRecord> missing(AuditFilter filter, IndexReader indexReader, List<IndexedRecord> lostJournals) {
     Map<Integer, IndexedRecord> newest = new HashMap<>();
-    found.gaps(filter.since(), gap -> {
+    indexReader.gaps(filter.since(), gap -> {
       if (gap.position().sequence() < filter.from()) {
         return;
       }

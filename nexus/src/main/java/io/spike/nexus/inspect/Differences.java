@@ -41,13 +41,13 @@ import java.util.stream.Collectors;
 public final class Differences {
 
   /** Entries scanned per page. */
-  private static final int MAX_LOOKED_AT = 20_000;
+  private static final int MAX_SCANNED = 20_000;
   /** Changes per page. */
   private static final int MAX = 1000;
   /** Maintenance entries with no visible effect. */
-  private static final Set<EntryKind> UPKEEP = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.KEYS_REWRAPPED,
+  private static final Set<EntryKind> MAINTENANCE = Set.of(EntryKind.PAYLOADS_ENCRYPTED_ANEW, EntryKind.KEYS_REWRAPPED,
       EntryKind.TENANT_KEY_RETIRED, EntryKind.SHARDS_DISTRIBUTED, EntryKind.SCOPE_COUNTED);
-  private static final Set<Subject> TOLD = Set.of(Subject.CLUSTER, Subject.TENANT, Subject.SECRET, Subject.POLICY,
+  private static final Set<Subject> REPORTED = Set.of(Subject.CLUSTER, Subject.TENANT, Subject.SECRET, Subject.POLICY,
       Subject.SCOPE, Subject.NOTE, Subject.ISSUER);
 
   /** Shown in place of the earlier state. */
@@ -97,14 +97,14 @@ public final class Differences {
   }
 
   /** The subject of an entry. Blinded names would suffice, except that all members share one stream. */
-  private record Thing(String subject, String tenant, String name) {}
+  private record Item(String subject, String tenant, String name) {}
 
   private final class Page {
 
     private final long first;
     private final long last;
     private final Predicate<Entry> own;
-    private final Map<Thing, Difference> found = new LinkedHashMap<>();
+    private final Map<Item, Difference> found = new LinkedHashMap<>();
     private final Set<AuditGap> gaps = new LinkedHashSet<>();
 
     Page(long first, long last, Predicate<Entry> own) {
@@ -116,13 +116,13 @@ public final class Differences {
     DiffAnswer fill(long next) {
       long begin = Math.max(first + 1, next);
       long at = begin;
-      for (; at <= last && at - begin < MAX_LOOKED_AT && found.size() < MAX; at++) {
+      for (; at <= last && at - begin < MAX_SCANNED && found.size() < MAX; at++) {
         byte[] stored = store.log().stored(at).orElseThrow();
         Entry entry = EntryCodec.decode(stored);
         EntryKind kind = entry.header().kind();
-        if (TOLD.contains(kind.subject()) && !UPKEEP.contains(kind) && own.test(entry)) {
+        if (REPORTED.contains(kind.subject()) && !MAINTENANCE.contains(kind) && own.test(entry)) {
           add(entry, describer.describe(entry, stored));
-          coverage.ifClosed(entry.header().tenant()).ifPresent(gaps::add);
+          coverage.gapIfUnavailable(entry.header().tenant()).ifPresent(gaps::add);
         }
       }
       long epoch = store.state().position().clusterEpoch();
@@ -130,34 +130,34 @@ public final class Differences {
           at > last ? 0 : at, null, List.copyOf(gaps));
     }
 
-    private void add(Entry entry, LogEntry told) {
-      LogEntry.Descriptor descriptor = told.descriptor();
+    private void add(Entry entry, LogEntry logEntry) {
+      LogEntry.Descriptor descriptor = logEntry.descriptor();
       String described = descriptor == null ? "" : descriptor.path();
-      String tenant = told.tenantName() == null ? "" : told.tenantName();
-      boolean isNote = entry.header().kind().subject() == Subject.NOTE;
-      Optional<String> ofTerms = isNote ? MetadataFields.path(described) : Optional.empty();
-      if (isNote && ofTerms.isEmpty()) {
+      String tenant = logEntry.tenantName() == null ? "" : logEntry.tenantName();
+      boolean isMetadata = entry.header().kind().subject() == Subject.NOTE;
+      Optional<String> metadataPath = isMetadata ? MetadataFields.path(described) : Optional.empty();
+      if (isMetadata && metadataPath.isEmpty()) {
         return;
       }
-      String path = ofTerms.orElse(described);
-      Subject subject = isNote ? Subject.SECRET : entry.header().kind().subject();
-      Thing thing = new Thing(word(entry.header().kind()),
+      String path = metadataPath.orElse(described);
+      Subject subject = isMetadata ? Subject.SECRET : entry.header().kind().subject();
+      Item item = new Item(subjectName(entry.header().kind()),
           subject == Subject.POLICY || subject == Subject.ISSUER ? tenant : "", switch (subject) {
             case SECRET -> new TenantPath(tenant, path).full();
             case SCOPE -> tenant + "/" + path;
             default -> path;
           });
-      Difference known = found.get(thing);
+      Difference known = found.get(item);
       if (known == null) {
-        known = new Difference(thing.subject, thing.name, thing.tenant,
-            was(subject, entry.header().tenant(), path, first), was(subject, entry.header().tenant(), path, last),
-            List.of(), List.of(), 0, told.position(), told.time());
+        known = new Difference(item.subject, item.name, item.tenant,
+            stateAt(subject, entry.header().tenant(), path, first), stateAt(subject, entry.header().tenant(), path, last),
+            List.of(), List.of(), 0, logEntry.position(), logEntry.time());
       }
       boolean hasState = subject == Subject.SECRET || subject == Subject.POLICY;
-      found.put(thing, new Difference(known.subject(), known.name(), known.tenant(), known.before(),
-          hasState ? known.after() : told.facts(), with(known.kinds(), told.kind()),
-          with(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1, told.position(),
-          told.time()));
+      found.put(item, new Difference(known.subject(), known.name(), known.tenant(), known.before(),
+          hasState ? known.after() : logEntry.facts(), with(known.kinds(), logEntry.kind()),
+          with(known.actors(), descriptor == null ? "" : descriptor.actor()), known.entries() + 1, logEntry.position(),
+          logEntry.time()));
     }
   }
 
@@ -169,7 +169,7 @@ public final class Differences {
     return new ArrayList<>(all);
   }
 
-  private static String word(EntryKind kind) {
+  private static String subjectName(EntryKind kind) {
     return switch (kind) {
       case ROOT_ROTATION_STARTED, ROOT_ROTATION_CLOSED, RECOVERY_SHARDS_GIVEN, TENANT_KEY_ROTATED, CIPHER_KEY_ROTATED,
           CIPHER_KEY_IMPORTED ->
@@ -189,7 +189,7 @@ public final class Differences {
    * The state that readers saw after the entry at {@code sequence}; empty for nothing, {@link #CLOSED} without the
    * tenant's keys.
    */
-  private String was(Subject subject, int tenant, String path, long sequence) {
+  private String stateAt(Subject subject, int tenant, String path, long sequence) {
     if (sequence == 0 || subject != Subject.SECRET && subject != Subject.POLICY) {
       return "";
     }
@@ -197,7 +197,7 @@ public final class Differences {
       Past past = store.history().asOf(sequence);
       return subject == Subject.SECRET
           ? past.version(tenant, path, 0).map(version -> "version " + version.number()).orElse("")
-          : past.policy(tenant, path).map(Differences::words).orElse("");
+          : past.policy(tenant, path).map(Differences::describe).orElse("");
     } catch (SealedException e) {
       if (!store.unsealing().isUnsealed()) {
         throw e;
@@ -206,7 +206,7 @@ public final class Differences {
     }
   }
 
-  private static String words(ActivePolicy policy) {
+  private static String describe(ActivePolicy policy) {
     return "version " + policy.version() + ": "
         + policy.text().permissions().stream().map(Permission::word).collect(Collectors.joining(",")) + " on "
         + policy.text().pathPattern() + " to " + policy.text().spiffeIdPattern();

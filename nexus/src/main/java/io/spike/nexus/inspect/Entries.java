@@ -25,7 +25,7 @@ public final class Entries {
   public static final List<String> KINDS = Arrays.stream(EntryKind.values()).map(EntryKind::label).distinct().toList();
 
   /** Entries scanned per page, so that a query for a rare kind stays short. */
-  private static final int MAX_LOOKED_AT = 20_000;
+  private static final int MAX_SCANNED = 20_000;
   /** A page ends once it has this many access records; one entry may hold thousands. */
   private static final int MAX_ACCESSES = 5_000;
 
@@ -59,7 +59,7 @@ public final class Entries {
           .and(entry -> kind.isEmpty() || entry.event().kind().label().equals(kind));
       return page(from, to, view.state().sequence(), shown);
     });
-    if (page.value().entries().stream().anyMatch(Entries::tells)) {
+    if (page.value().entries().stream().anyMatch(Entries::revealsNames)) {
       call.audit().setNamesDecrypted();
     }
     return page;
@@ -69,7 +69,7 @@ public final class Entries {
    * Whether names were decrypted in an entry that was not itself caused by reading or signing the log. Otherwise a
    * client that follows the log would read about its own reads forever.
    */
-  private static boolean tells(LogEntry entry) {
+  private static boolean revealsNames(LogEntry entry) {
     if (entry.kind().equals(EntryKind.ACCESS_RECORDED.label())) {
       return entry.accesses().stream().anyMatch(access -> !access.operation().equals(Operation.LOG_READ.word()));
     }
@@ -82,7 +82,7 @@ public final class Entries {
     long first = Math.max(1, from);
     long next = first;
     int accesses = 0;
-    while (next <= end && next - first < MAX_LOOKED_AT && entries.size() < Limits.MAX_LOG_ENTRIES
+    while (next <= end && next - first < MAX_SCANNED && entries.size() < Limits.MAX_LOG_ENTRIES
         && accesses < MAX_ACCESSES) {
       byte[] stored = stored(next);
       Entry entry = EntryCodec.decode(stored);

@@ -24,25 +24,25 @@ import java.util.function.Predicate;
 final class Exports {
 
   /** Records scanned per batch; all are scanned eventually. */
-  private static final int MANY = 20_000;
+  private static final int BATCH_SIZE = 20_000;
 
   private final EventStore store;
-  private final IndexReader found;
+  private final IndexReader indexReader;
   private final long since;
   private final long until;
   private final Map<String, List<IndexedRecord>> byTenant = new HashMap<>();
 
   /** Covers the exports between two times, in nanoseconds since 1970; 0 for no bound. */
-  Exports(EventStore store, IndexReader found, long since, long until) {
+  Exports(EventStore store, IndexReader indexReader, long since, long until) {
     this.store = store;
-    this.found = found;
+    this.indexReader = indexReader;
     this.since = since;
     this.until = until;
   }
 
   /** Each version of a secret that one of these actors exported. */
   Collection<SummedUse> of(String path, Predicate<String> actors) {
-    return TenantPath.find(path).map(place -> given(place, byTenant.computeIfAbsent(place.tenant(), this::exports)
+    return TenantPath.find(path).map(secretPath -> exported(secretPath, byTenant.computeIfAbsent(secretPath.tenant(), this::exports)
         .stream().filter(export -> actors.test(export.access().actor())).toList())).orElse(List.of());
   }
 
@@ -54,38 +54,38 @@ final class Exports {
           AuditFilter.DONE, "", "", "", since, until, 0, 0);
       IndexedRecord.Position last = null;
       do {
-        last = found.scan(filter, last, MANY, exports::add);
+        last = indexReader.scan(filter, last, BATCH_SIZE, exports::add);
       } while (last != null);
     }
     return exports;
   }
 
-  private Collection<SummedUse> given(TenantPath place, Collection<IndexedRecord> exports) {
+  private Collection<SummedUse> exported(TenantPath secretPath, Collection<IndexedRecord> exports) {
     record Kind(String actor, long version) {}
-    Map<Kind, SummedUse> given = new HashMap<>();
-    Optional<Integer> tenant = store.tenants().number(place.tenant());
+    Map<Kind, SummedUse> exported = new HashMap<>();
+    Optional<Integer> tenant = store.tenants().number(secretPath.tenant());
     Optional<Secret> then = Optional.empty();
     long readAt = 0;
     for (IndexedRecord export : tenant.isEmpty() ? List.<IndexedRecord>of() : exports) {
-      AccessRecord what = export.access();
+      AccessRecord access = export.access();
       long sequence = export.position().sequence();
       // Most secrets do not change between two exports.
       if (sequence > readAt || then.filter(secret -> secret.last() > sequence).isPresent()) {
-        then = store.history().asOf(sequence).secret(tenant.get(), place.path());
+        then = store.history().asOf(sequence).secret(tenant.get(), secretPath.path());
         readAt = sequence;
       }
       then.map(Secret::versions).orElse(List.of())
           .stream().filter(Secret.Version::hasValue).map(Secret.Version::number)
-          .forEach(version -> given.merge(new Kind(what.actor(), version),
-              new SummedUse(of(export, place.full(), version), what.count(), what.time()), SummedUse::plus));
+          .forEach(version -> exported.merge(new Kind(access.actor(), version),
+              new SummedUse(of(export, secretPath.full(), version), access.count(), access.time()), SummedUse::plus));
     }
-    return given.values();
+    return exported.values();
   }
 
   private static IndexedRecord of(IndexedRecord export, String path, long version) {
-    AccessRecord what = export.access();
+    AccessRecord access = export.access();
     return new IndexedRecord(export.position(), export.tenant(), export.node(),
-        new AccessRecord(what.actor(), what.operation(), path, what.policy(), what.address(), what.request(),
-            what.time(), what.outcome(), version, what.count(), what.last()));
+        new AccessRecord(access.actor(), access.operation(), path, access.policy(), access.address(), access.request(),
+            access.time(), access.outcome(), version, access.count(), access.last()));
   }
 }

@@ -43,16 +43,16 @@ public final class Grants {
 
   /** The policy that allowed an indexed record; empty if a role did. */
   Optional<ActivePolicy> policy(IndexedRecord record) {
-    return alone(record.policyOwner(), record).map(set -> set.all().getFirst());
+    return singlePolicy(record.policyOwner(), record).map(set -> set.all().getFirst());
   }
 
   private int owner(IndexedRecord record) {
     int tenant = record.tenant() != SYSTEM ? record.tenant() : store.tenants().number(record.target()).orElse(SYSTEM);
-    Optional<PolicySet> system = tenant == SYSTEM ? Optional.empty() : alone(SYSTEM, record);
+    Optional<PolicySet> system = tenant == SYSTEM ? Optional.empty() : singlePolicy(SYSTEM, record);
     if (system.isEmpty()) {
       return tenant;
     }
-    boolean byOwn = alone(tenant, record).filter(own -> allows(own, record.access())).isPresent();
+    boolean byOwn = singlePolicy(tenant, record).filter(own -> allows(own, record.access())).isPresent();
     return byOwn && !(allows(system.get(), record.access()) && applied(system.get().all().getFirst(), tenant, record))
         ? tenant
         : SYSTEM;
@@ -67,7 +67,7 @@ public final class Grants {
             .of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, store.log()::requireEntry).value() != 0).isEmpty();
   }
 
-  private Optional<PolicySet> alone(int tenant, IndexedRecord record) {
+  private Optional<PolicySet> singlePolicy(int tenant, IndexedRecord record) {
     return known.computeIfAbsent(new Rule(tenant, record.access().policy()), rule -> {
       Matcher parts = RULE.matcher(rule.text);
       return parts.matches() && store.keys().isOpen(tenant)
@@ -77,17 +77,17 @@ public final class Grants {
     });
   }
 
-  private static boolean allows(PolicySet alone, AccessRecord what) {
-    Optional<Permission> wanted = Operation.permission(what.operation());
+  private static boolean allows(PolicySet singlePolicy, AccessRecord access) {
+    Optional<Permission> permission = Operation.permission(access.operation());
     // A listing records its prefix, and is allowed name by name.
-    return (wanted.isPresent() && !what.operation().equals(Operation.SECRET_LIST.word()))
-        ? alone.allowing(what.actor(), authorizedPath(what), wanted.get()).isPresent()
+    return (permission.isPresent() && !access.operation().equals(Operation.SECRET_LIST.word()))
+        ? singlePolicy.allowing(access.actor(), authorizedPath(access), permission.get()).isPresent()
         : Stream.of(Permission.LIST, Permission.READ).anyMatch(
-            each -> alone.allowsWithin(what.actor(), what.path().substring(0, what.path().lastIndexOf('/') + 1), each));
+            each -> singlePolicy.allowsWithin(access.actor(), access.path().substring(0, access.path().lastIndexOf('/') + 1), each));
   }
 
   /** Operations on policies record the policy's name, and are all authorized by one reserved path. */
-  static String authorizedPath(AccessRecord what) {
-    return what.operation().startsWith("policy ") ? ReservedPaths.ACL : what.path();
+  static String authorizedPath(AccessRecord access) {
+    return access.operation().startsWith("policy ") ? ReservedPaths.ACL : access.path();
   }
 }

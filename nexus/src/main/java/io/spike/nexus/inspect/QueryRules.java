@@ -33,17 +33,17 @@ public final class QueryRules {
   private QueryRules() {}
 
   /** Why a query is rejected; null if it is valid. */
-  public static @Nullable String fault(AuditQuery query) {
+  public static @Nullable String validationError(AuditQuery query) {
     return first(paging(query), positions(query.from(), query.to()), times(query.since(), query.until()),
         actor(query.actor()), login(query.login()), outcome(query.outcome()), operation(query.operation()),
-        place(query),
+        pathAndTenant(query),
         query.request().isEmpty() ? null : Validation.requestId(query.request()));
   }
 
   /** The same for a usage query. */
-  public static @Nullable String fault(SecretUsesRequest asked) {
-    return first(asked.path().isEmpty() ? null : SecretPaths.fault(asked.path()), actor(asked.actor()),
-        times(asked.since(), asked.until()));
+  public static @Nullable String validationError(SecretUsesRequest request) {
+    return first(request.path().isEmpty() ? null : SecretPaths.fault(request.path()), actor(request.actor()),
+        times(request.since(), request.until()));
   }
 
   private static @Nullable String positions(long from, long to) {
@@ -112,7 +112,7 @@ public final class QueryRules {
         : "operation must be one of " + String.join(", ", near);
   }
 
-  private static @Nullable String place(AuditQuery query) {
+  private static @Nullable String pathAndTenant(AuditQuery query) {
     if (!query.path().isEmpty() && !query.path().startsWith(query.prefix())) {
       return "path must start with prefix when both are given";
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Reasons {
 
-  private static final int ENOUGH = 1000;
+  private static final int MAX_SCANNED = 1000;
 
   private final EventStore store;
   private final AuditTrail trail;
@@ -52,12 +52,12 @@ public final class Reasons {
 
   /** @param reference the ID of the denied request */
   public Result<WhyAnswer> why(Call call, String reference) throws Exception {
-    return trail.ask(call, (found, _) -> {
+    return trail.run(call, (indexReader, _) -> {
       List<IndexedRecord> denials = new ArrayList<>();
-      AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", IndexedRecord.DENIED, "", reference,
+      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "", reference,
           "", 0, 0, 0, 0);
-      found.scan(filter, null, ENOUGH, denials::add);
-      List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, found) : List.of();
+      indexReader.scan(filter, null, MAX_SCANNED, denials::add);
+      List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, indexReader) : List.of();
       if (!gaps.isEmpty()) {
         throw Failure.notFound("no denial with this reference was found, but the search is incomplete: "
             + gaps.getFirst().message() + (gaps.size() == 1 ? "" : "; and " + (gaps.size() - 1) + " more gaps"));
@@ -72,29 +72,29 @@ public final class Reasons {
   }
 
   private WhyAnswer explain(Call call, IndexedRecord denial) {
-    var what = denial.access();
+    var access = denial.access();
     long sequence = denial.position().sequence();
-    Optional<Permission> wanted = Operation.permission(what.operation());
+    Optional<Permission> permission = Operation.permission(access.operation());
     List<WhyAnswer.Near> near = new ArrayList<>();
     WhyAnswer.@Nullable Lost lost = null;
     boolean allowedNow = false;
-    Optional<AuditGap> closed = store.tenants().number(denial.target()).flatMap(new Coverage(store)::ifClosed);
-    if (wanted.isPresent() && closed.isEmpty() && !Authorizer.isDueToToken(what.policy())) {
-      store.history().asOf(sequence).explain(what.actor(), what.path(), wanted.get()).nearMisses().stream()
-          .filter(each -> mayKnow(call, each.policy().sequence())).map(this::near).forEach(near::add);
-      lost = store.policies().lastRevocation(what.actor(), what.path(), wanted.get(), sequence)
-          .filter(right -> mayKnow(call, right.ended())).map(this::lost).orElse(null);
-      Principal caller = authorizer.principal(SpiffeId.parse(what.actor()));
-      allowedNow = authorizer.authorize(caller, what.path(), wanted.get(),
+    Optional<AuditGap> closed = store.tenants().number(denial.target()).flatMap(new Coverage(store)::gapIfUnavailable);
+    if (permission.isPresent() && closed.isEmpty() && !Authorizer.isDueToToken(access.policy())) {
+      store.history().asOf(sequence).explain(access.actor(), access.path(), permission.get()).nearMisses().stream()
+          .filter(each -> maySee(call, each.policy().sequence())).map(this::near).forEach(near::add);
+      lost = store.policies().lastRevocation(access.actor(), access.path(), permission.get(), sequence)
+          .filter(revoked -> maySee(call, revoked.ended())).map(this::lost).orElse(null);
+      Principal caller = authorizer.principal(SpiffeId.parse(access.actor()));
+      allowedNow = authorizer.authorize(caller, access.path(), permission.get(),
           store.policies()::allowing) instanceof AuthorizationDecision.Allowed
-          && (!what.policy().equals(WorkloadBinding.DENIAL)
-              || WorkloadBinding.admits(caller, bindings.of(what.path(), Permission.READ)));
+          && (!access.policy().equals(WorkloadBinding.DENIAL)
+              || WorkloadBinding.admits(caller, bindings.of(access.path(), Permission.READ)));
     }
-    return new WhyAnswer(position(sequence), Clocks.instant(what.last()), what.actor(), what.operation(), what.path(),
-        what.policy(), what.count(), near, lost, allowedNow, null, closed.stream().toList(), what.login());
+    return new WhyAnswer(position(sequence), Clocks.instant(access.last()), access.actor(), access.operation(), access.path(),
+        access.policy(), access.count(), near, lost, allowedNow, null, closed.stream().toList(), access.login());
   }
 
-  private boolean mayKnow(Call call, long sequence) {
+  private boolean maySee(Call call, long sequence) {
     Optional<String> tenant = call.principal().scope().map(Scope::tenant);
     return tenant.isEmpty()
         || store.tenants().number(tenant.get()).equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
@@ -107,15 +107,15 @@ public final class Reasons {
         position(policy.sequence()));
   }
 
-  private WhyAnswer.Lost lost(RevokedPermission right) {
-    var entry = store.log().requireEntry(right.ended());
+  private WhyAnswer.Lost lost(RevokedPermission revoked) {
+    var entry = store.log().requireEntry(revoked.ended());
     String change = switch (entry.event()) {
       case PolicyEvent.PolicyDeleted _ -> "deleted";
       case TenantEvent _ -> "shut out";
       default -> "replaced";
     };
-    return new WhyAnswer.Lost(right.policy().name(), right.policy().version(), change, author(right.ended()),
-        position(right.ended()), Clocks.instant(entry.header().logTime()));
+    return new WhyAnswer.Lost(revoked.policy().name(), revoked.policy().version(), change, author(revoked.ended()),
+        position(revoked.ended()), Clocks.instant(entry.header().logTime()));
   }
 
   private String author(long sequence) {

@@ -87,13 +87,13 @@ public final class SecretUses {
   }
 
   /** Finds who used what, or who knows values that they may no longer read. */
-  public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest asked) throws Exception {
-    if (!asked.path().isEmpty()) {
-      call.permissions().requireWithin(asked.path());
+  public Result<SecretUsesAnswer> find(Call call, SecretUsesRequest request) throws Exception {
+    if (!request.path().isEmpty()) {
+      call.permissions().requireWithin(request.path());
     }
-    return trail.ask(call, (found, view) -> {
-      Query question = new Query(call, asked, trail.confined(call, null), found);
-      return asked.path().isEmpty() && asked.actor().isEmpty() ? question.debt(view) : question.used();
+    return trail.run(call, (indexReader, view) -> {
+      Query query = new Query(call, request, trail.visibleTenant(call, null), indexReader);
+      return request.path().isEmpty() && request.actor().isEmpty() ? query.rotationDebt(view) : query.used();
     });
   }
 
@@ -101,55 +101,55 @@ public final class SecretUses {
   private final class Query {
 
     private final Call call;
-    private final SecretUsesRequest asked;
+    private final SecretUsesRequest request;
     private final @Nullable Integer tenant;
-    private final IndexReader found;
+    private final IndexReader indexReader;
     private final long since;
     private final long until;
     private final Exports exports;
     private final Exposure exposure;
     private final Grants grants = new Grants(store);
 
-    Query(Call call, SecretUsesRequest asked, @Nullable Integer tenant, IndexReader found) {
+    Query(Call call, SecretUsesRequest request, @Nullable Integer tenant, IndexReader indexReader) {
       this.call = call;
-      this.asked = asked;
+      this.request = request;
       this.tenant = tenant;
-      this.found = found;
-      this.since = AuditTrail.nanos(asked.since());
-      this.until = AuditTrail.nanos(asked.until());
-      this.exports = new Exports(store, found, since, until);
-      this.exposure = new Exposure(store, values, asked.ignoreKeys());
+      this.indexReader = indexReader;
+      this.since = AuditTrail.nanos(request.since());
+      this.until = AuditTrail.nanos(request.until());
+      this.exports = new Exports(store, indexReader, since, until);
+      this.exposure = new Exposure(store, values, request.ignoreKeys());
     }
 
     SecretUsesAnswer used() throws Failure {
-      AuditFilter filter = new AuditFilter(tenant, asked.actor(), asked.path(), "", "", AuditFilter.DONE, "", "", "",
+      AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "", "",
           since, until, 0, 0);
-      IndexReader.Uses uses = found.uses(filter, trail.place(asked.after()), MAX_COUNTED);
-      Collection<SummedUse> exported = asked.path().isEmpty() || !asked.after().isEmpty()
+      IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED);
+      Collection<SummedUse> exported = request.path().isEmpty() || !request.after().isEmpty()
           ? List.of()
-          : exports.of(asked.path(), _ -> true);
+          : exports.of(request.path(), _ -> true);
       Map<String, List<SummedUse>> byPath = Stream.concat(uses.uses().stream(), exported.stream())
           .filter(use -> tenant == null || use.newest().tenant() == tenant)
-          .filter(use -> asked.actor().isEmpty() || use.identity().equals(asked.actor()))
+          .filter(use -> request.actor().isEmpty() || use.identity().equals(request.actor()))
           .collect(Collectors.groupingBy(use -> use.newest().access().path()));
       List<SecretUse> all = new ArrayList<>();
-      byPath.forEach((path, those) -> all.addAll(ofPath(path, those)));
-      return new SecretUsesAnswer(all, trail.next(uses.next()), null, gaps());
+      byPath.forEach((path, pathUses) -> all.addAll(ofPath(path, pathUses)));
+      return new SecretUsesAnswer(all, trail.encodeCursor(uses.next()), null, gaps());
     }
 
     /** Per secret, the current values known to an identity that has lost read access. */
-    SecretUsesAnswer debt(ReadView view) {
+    SecretUsesAnswer rotationDebt(ReadView view) {
       String root = call.principal().scope().map(Scope::root).orElse("");
       List<SecretUse> uses = new ArrayList<>();
-      String last = asked.after();
-      for (int looked = 0; looked < MAX_SECRETS; looked++) {
+      String last = request.after();
+      for (int scanned = 0; scanned < MAX_SECRETS; scanned++) {
         Optional<String> next = view.firstPath(root, last.isEmpty() ? root : last + "\0");
         if (next.isEmpty()) {
           return new SecretUsesAnswer(uses, "", null, gaps());
         }
         String path = next.get();
         Predicate<String> revoked = actor -> !mayRead(actor, path);
-        Stream<SummedUse> direct = found.usesOf(path).stream().filter(use -> use.newest().position().time() >= since
+        Stream<SummedUse> direct = indexReader.usesOf(path).stream().filter(use -> use.newest().position().time() >= since
             && (until == 0 || use.first() < until) && revoked.test(use.identity()));
         ofPath(path, Stream.concat(direct, exports.of(path, revoked).stream()).toList()).stream()
             .filter(use -> use.state() == State.CURRENT).forEach(uses::add);
@@ -159,8 +159,8 @@ public final class SecretUses {
     }
 
     private List<AuditGap> gaps() {
-      return trail.gaps(new AuditFilter(tenant, "", asked.path(), "", "secret", AuditFilter.DONE, "", "", "", since,
-          until, 0, 0), found);
+      return trail.gaps(new AuditFilter(tenant, "", request.path(), "", "secret", AuditFilter.DONE, "", "", "", since,
+          until, 0, 0), indexReader);
     }
 
     private List<SecretUse> ofPath(String path, List<SummedUse> uses) {
@@ -168,7 +168,7 @@ public final class SecretUses {
         return List.of();
       }
       Map<Long, Exposure.Found> versions = exposure.of(path, versions(uses));
-      return uses.stream().map(use -> use(use, isOfWholeTenant(use)
+      return uses.stream().map(use -> use(use, isTenantExport(use)
           ? new Exposure.Found(worstExported(path, use.identity()), null)
           : Objects.requireNonNull(versions.get(use.newest().access().version())))).toList();
     }
@@ -194,12 +194,12 @@ public final class SecretUses {
       return new SecretUse(newest.path(), use.identity(), exported || use.newest().isRead(), exported,
           newest.version(), use.count(), Clocks.instant(use.first()), Clocks.instant(use.newest().position().time()),
           newest.policy(), grants.policy(use.newest()).map(SecretUses.this::position).orElse(NONE), exposed.state(),
-          mayRead(use.identity(), isOfWholeTenant(use) ? TenantRestore.example(newest.path()) : newest.path()),
+          mayRead(use.identity(), isTenantExport(use) ? TenantRestore.samplePath(newest.path()) : newest.path()),
           carried, use.tokenOf());
     }
   }
 
-  private static boolean isOfWholeTenant(SummedUse use) {
+  private static boolean isTenantExport(SummedUse use) {
     return use.newest().isExport() && use.newest().access().version() == 0;
   }
 
@@ -213,11 +213,11 @@ public final class SecretUses {
   }
 
   /** The rule that allows it; empty when none does. */
-  private Optional<String> allowed(Authorizer decider, String actor, String path, Permission wanted,
-      Authorizer.PolicyLookup inForce, SecretAttributes secret) {
+  private Optional<String> allowed(Authorizer effectiveAuthorizer, String actor, String path, Permission permission,
+      Authorizer.PolicyLookup activePolicies, SecretAttributes secret) {
     try {
       Principal caller = authorizer.principal(SpiffeId.parse(actor));
-      return WorkloadBinding.narrow(decider.authorize(caller, path, wanted, inForce), caller,
+      return WorkloadBinding.narrow(effectiveAuthorizer.authorize(caller, path, permission, activePolicies), caller,
           secret) instanceof AuthorizationDecision.Allowed(String rule) ? Optional.of(rule) : Optional.empty();
     } catch (IllegalArgumentException _) {
       return Optional.empty();
@@ -232,26 +232,26 @@ public final class SecretUses {
    * Lists who may access a secret at the call's point in time: the identities seen so far, and the patterns that admit
    * others.
    */
-  public Result<WhoCanAnswer> whoCan(Call call, String path, Permission wanted) throws Exception {
+  public Result<WhoCanAnswer> whoCan(Call call, String path, Permission permission) throws Exception {
     call.permissions().requireWithin(path);
-    return trail.askAsOf(call, (found, view) -> {
-      Integer confined = trail.confined(call, null);
-      int tenant = TenantPath.find(path).flatMap(place -> view.tenant(place.tenant())).orElse(SYSTEM);
+    return trail.runAsOf(call, (indexReader, view) -> {
+      Integer confined = trail.visibleTenant(call, null);
+      int tenant = TenantPath.find(path).flatMap(secretPath -> view.tenant(secretPath.tenant())).orElse(SYSTEM);
       Map<String, PolicySet> deciding = deciding(view, tenant);
-      Authorizer decider = view.isPast() ? asOf(tenant, view.position().sequence()) : authorizer;
-      SecretAttributes secret = bindings.of(view, path, wanted);
+      Authorizer effectiveAuthorizer = view.isPast() ? asOf(tenant, view.position().sequence()) : authorizer;
+      SecretAttributes secret = bindings.of(view, path, permission);
       String bound = secret.spiffeId();
       List<WhoCanAnswer.Able> able = new ArrayList<>();
-      for (Map.Entry<String, Long> each : seen(found, confined).entrySet()) {
+      for (Map.Entry<String, Long> each : seen(indexReader, confined).entrySet()) {
         Optional<ActivePolicy> policy = deciding.values().stream()
-            .flatMap(set -> set.allowing(each.getKey(), path, wanted).stream()).findFirst();
-        allowed(decider, each.getKey(), path, wanted, (_, _, _) -> policy, secret)
+            .flatMap(set -> set.allowing(each.getKey(), path, permission).stream()).findFirst();
+        allowed(effectiveAuthorizer, each.getKey(), path, permission, (_, _, _) -> policy, secret)
             .ifPresent(rule -> able.add(new WhoCanAnswer.Able(each.getKey(), rule,
                 policy.filter(by -> by.toString().equals(rule)).map(this::position).orElse(NONE),
                 Clocks.instant(each.getValue()))));
       }
       List<WhoCanAnswer.Admitting> patterns = new ArrayList<>();
-      deciding.forEach((owner, set) -> set.all().stream().filter(policy -> admits(policy, path, wanted))
+      deciding.forEach((owner, set) -> set.all().stream().filter(policy -> admits(policy, path, permission))
           .filter(policy -> bound.isEmpty() || policy.matchesCaller(bound))
           .map(policy -> new WhoCanAnswer.Admitting(owner, policy.name() + " version " + policy.version(),
               bound.isEmpty() ? policy.text().spiffeIdPattern() : "^" + bound.replace(".", "\\.") + "$",
@@ -259,7 +259,7 @@ public final class SecretUses {
           .forEach(patterns::add));
       // The patterns define who has access; the identities are only examples. So only unreadable policies make the
       // result incomplete.
-      return new WhoCanAnswer(able, patterns, null, new Coverage(store).ifClosed(tenant).stream().toList());
+      return new WhoCanAnswer(able, patterns, null, new Coverage(store).gapIfUnavailable(tenant).stream().toList());
     });
   }
 
@@ -302,17 +302,17 @@ public final class SecretUses {
     });
   }
 
-  private static boolean admits(ActivePolicy policy, String path, Permission wanted) {
+  private static boolean admits(ActivePolicy policy, String path, Permission permission) {
     String inner = TenantPath.find(path).map(TenantPath::path).orElse(path);
-    return policy.text().permits(wanted)
+    return policy.text().permits(permission)
         && policy.matchesPath(policy.text().form() == PatternForm.FULL ? path : inner);
   }
 
   /** When each identity was last seen. */
-  private Map<String, Long> seen(IndexReader found, @Nullable Integer confined) {
+  private Map<String, Long> seen(IndexReader indexReader, @Nullable Integer confined) {
     Map<String, Long> seen = new HashMap<>();
     for (int tenant : confined == null ? store.state().tenants().keySet() : List.of(confined)) {
-      for (IndexedRecord record : found.seen(tenant)) {
+      for (IndexedRecord record : indexReader.seen(tenant)) {
         seen.merge(record.access().actor(), record.position().time(), Math::max);
       }
     }

@@ -60,13 +60,13 @@ public final class Simulation {
 
   /** Returns a page of the effects that {@code change} would have had since the given time. */
   public Result<SimulateAnswer> run(Call call, Change change, Instant since, String after) throws Exception {
-    return trail.ask(call, (found, view) -> {
-      AuditFilter filter = new AuditFilter(trail.confined(call, null), "", "", "", "", "", "", "", "",
+    return trail.run(call, (indexReader, view) -> {
+      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", "", "", "", "",
           AuditTrail.nanos(since), 0, 0, 0);
       Run run = new Run(changed(call, change, view.state()));
-      IndexedRecord.Position last = found.scan(filter, trail.place(after), MAX, run::take);
-      return new SimulateAnswer(run.effects(), run.accesses, trail.next(last), null,
-          trail.gapsInDetails(filter, found));
+      IndexedRecord.Position last = indexReader.scan(filter, trail.decodeCursor(after), MAX, run::add);
+      return new SimulateAnswer(run.effects(), run.accesses, trail.encodeCursor(last), null,
+          trail.gapsInDetails(filter, indexReader));
     });
   }
 
@@ -89,14 +89,14 @@ public final class Simulation {
       set = set.without(deleted);
     }
     PolicySet then = set;
-    return (caller, path, wanted) -> {
-      int tenant = TenantPath.find(path).flatMap(place -> store.tenants().number(place.tenant())).orElse(SYSTEM);
+    return (caller, path, permission) -> {
+      int tenant = TenantPath.find(path).flatMap(secretPath -> store.tenants().number(secretPath.tenant())).orElse(SYSTEM);
       Optional<ActivePolicy> system = isClosed(tenant)
           ? Optional.empty()
-          : (own == SYSTEM ? then : store.policies().of(SYSTEM)).allowing(caller, path, wanted);
+          : (own == SYSTEM ? then : store.policies().of(SYSTEM)).allowing(caller, path, permission);
       return system.isPresent() || tenant == SYSTEM
           ? system
-          : (own == tenant ? then : store.policies().of(tenant)).allowing(caller, path, wanted);
+          : (own == tenant ? then : store.policies().of(tenant)).allowing(caller, path, permission);
     };
   }
 
@@ -120,38 +120,38 @@ public final class Simulation {
       this.then = then;
     }
 
-    boolean take(IndexedRecord record) {
-      var what = record.access();
-      Optional<Permission> wanted = Operation.permission(what.operation());
-      if (wanted.isPresent() && !what.actor().isEmpty()) {
-        accesses += what.count();
-        Instant last = Clocks.instant(what.last());
+    boolean add(IndexedRecord record) {
+      var access = record.access();
+      Optional<Permission> permission = Operation.permission(access.operation());
+      if (permission.isPresent() && !access.actor().isEmpty()) {
+        accesses += access.count();
+        Instant last = Clocks.instant(access.last());
         // Records come newest first, so the first one seen has the latest time.
-        seen.merge(new AccessKey(what.actor(), what.operation(), what.path()), effect(record, wanted.get(), last),
+        seen.merge(new AccessKey(access.actor(), access.operation(), access.path()), effect(record, permission.get(), last),
             (known, _) -> known.map(effect -> new Effect(effect.gains(), effect.actor(), effect.operation(),
-                effect.path(), effect.rule(), effect.count() + what.count(), effect.last())));
+                effect.path(), effect.rule(), effect.count() + access.count(), effect.last())));
       }
       return true;
     }
 
-    private Optional<Effect> effect(IndexedRecord record, Permission wanted, Instant last) {
-      var what = record.access();
-      AccessKey asked = new AccessKey(what.actor(), what.operation(), what.path());
-      if (seen.containsKey(asked)) {
+    private Optional<Effect> effect(IndexedRecord record, Permission permission, Instant last) {
+      var access = record.access();
+      AccessKey key = new AccessKey(access.actor(), access.operation(), access.path());
+      if (seen.containsKey(key)) {
         return Optional.empty();
       }
-      var who = authorizer.principal(SpiffeId.parse(what.actor()));
-      String path = Grants.authorizedPath(what);
-      AuthorizationDecision now = authorizer.authorize(who, path, wanted, store.policies()::allowing);
-      AuthorizationDecision later = authorizer.authorize(who, path, wanted, then);
+      var principal = authorizer.principal(SpiffeId.parse(access.actor()));
+      String path = Grants.authorizedPath(access);
+      AuthorizationDecision now = authorizer.authorize(principal, path, permission, store.policies()::allowing);
+      AuthorizationDecision later = authorizer.authorize(principal, path, permission, then);
       if (now instanceof AuthorizationDecision.Allowed == later instanceof AuthorizationDecision.Allowed
-          || (!what.operation().equals(Operation.SECRET_METADATA.word())
-              && !WorkloadBinding.admits(who, bindings.of(path, wanted)))) {
+          || (!access.operation().equals(Operation.SECRET_METADATA.word())
+              && !WorkloadBinding.admits(principal, bindings.of(path, permission)))) {
         return Optional.empty();
       }
       boolean gains = later instanceof AuthorizationDecision.Allowed;
       String rule = (gains ? later : now) instanceof AuthorizationDecision.Allowed(String by) ? by : "";
-      return Optional.of(new Effect(gains, what.actor(), what.operation(), what.path(), rule, what.count(), last));
+      return Optional.of(new Effect(gains, access.actor(), access.operation(), access.path(), rule, access.count(), last));
     }
 
     List<Effect> effects() {

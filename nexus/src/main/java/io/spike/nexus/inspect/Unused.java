@@ -34,42 +34,42 @@ public final class Unused {
     this.trail = trail;
   }
 
-  public Result<UnusedAnswer> find(Call call, UnusedRequest asked) throws Exception {
-    return trail.ask(call, (found, view) -> {
-      Integer confined = trail.confined(call, null);
-      AuditFilter uses = AuditFilter.done(confined, AuditTrail.nanos(asked.since()), 0);
+  public Result<UnusedAnswer> find(Call call, UnusedRequest request) throws Exception {
+    return trail.run(call, (indexReader, view) -> {
+      Integer confined = trail.visibleTenant(call, null);
+      AuditFilter uses = AuditFilter.done(confined, AuditTrail.nanos(request.since()), 0);
       String root = call.principal().scope().map(Scope::root).orElse("");
-      long since = asked.since() == null ? Long.MAX_VALUE : AuditTrail.nanos(asked.since());
+      long since = request.since() == null ? Long.MAX_VALUE : AuditTrail.nanos(request.since());
       List<UnusedAnswer.Unused> secrets = new ArrayList<>();
-      String last = asked.after();
-      for (int looked = 0; looked < MAX_SECRETS; looked++) {
+      String last = request.after();
+      for (int scanned = 0; scanned < MAX_SECRETS; scanned++) {
         Optional<String> path = view.firstPath(root, last.isEmpty() ? root : last + "\0");
         if (path.isEmpty()) {
-          return new UnusedAnswer(secrets, policies(confined, found, view, since), "", null, trail.gaps(uses, found));
+          return new UnusedAnswer(secrets, policies(confined, indexReader, view, since), "", null, trail.gaps(uses, indexReader));
         }
         last = path.get();
-        secret(found, view, last, since).ifPresent(secrets::add);
+        secret(indexReader, view, last, since).ifPresent(secrets::add);
       }
-      return new UnusedAnswer(secrets, List.of(), last, null, trail.gaps(uses, found));
+      return new UnusedAnswer(secrets, List.of(), last, null, trail.gaps(uses, indexReader));
     });
   }
 
-  private static Optional<UnusedAnswer.Unused> secret(IndexReader found, ReadView view, String path, long since) {
-    TenantPath place = TenantPath.parse(path);
-    Optional<Secret> secret = view.tenant(place.tenant()).flatMap(tenant -> view.secret(tenant, place.path()))
+  private static Optional<UnusedAnswer.Unused> secret(IndexReader indexReader, ReadView view, String path, long since) {
+    TenantPath secretPath = TenantPath.parse(path);
+    Optional<Secret> secret = view.tenant(secretPath.tenant()).flatMap(tenant -> view.secret(tenant, secretPath.path()))
         .filter(Secret::isLive);
-    long read = found.usesOf(path).stream().filter(use -> use.newest().isRead())
+    long read = indexReader.usesOf(path).stream().filter(use -> use.newest().isRead())
         .mapToLong(use -> use.newest().position().time()).max().orElse(0);
-    return secret.filter(there -> isUnused(there.updated(), read, since))
-        .map(there -> new UnusedAnswer.Unused(path, Clocks.instant(there.updated()), instant(read)));
+    return secret.filter(head -> isUnused(head.updated(), read, since))
+        .map(head -> new UnusedAnswer.Unused(path, Clocks.instant(head.updated()), instant(read)));
   }
 
-  private List<UnusedAnswer.Unused> policies(@Nullable Integer confined, IndexReader found, ReadView view, long since) {
+  private List<UnusedAnswer.Unused> policies(@Nullable Integer confined, IndexReader indexReader, ReadView view, long since) {
     List<UnusedAnswer.Unused> unused = new ArrayList<>();
     for (int tenant : confined == null ? new TreeSet<>(store.state().tenants().keySet()) : List.of(confined)) {
       String owner = store.tenants().name(tenant).filter(name -> !name.isEmpty()).map(name -> name + "/").orElse("");
       for (ActivePolicy policy : store.keys().isOpen(tenant) ? view.policies(tenant) : List.<ActivePolicy>of()) {
-        long used = found.granted(tenant, policy.toString());
+        long used = indexReader.granted(tenant, policy.toString());
         if (isUnused(policy.updated(), used, since)) {
           unused.add(new UnusedAnswer.Unused(owner + policy.name(), Clocks.instant(policy.updated()), instant(used)));
         }

@@ -89,7 +89,7 @@ final class Binding {
 
   /** Why an issuer of {@code tenant} with these bound claims cannot have the role; null if it can. */
   @Nullable
-  String fault(String tenant, Map<String, List<String>> issuerClaims) {
+  String validationError(String tenant, Map<String, List<String>> issuerClaims) {
     if (!Credential.TOKEN_ROLES.containsAll(privileges.roles)) {
       return "a login can never have the Nexus, Keeper, bootstrap, recover or restore role";
     }
@@ -97,7 +97,7 @@ final class Binding {
       return "a claim cannot select a built-in role or a scope; write those segments out";
     }
     if (isPrivileged()) {
-      return privilegedFault(tenant);
+      return privilegedError(tenant);
     }
     if (template.prefix().isAtOrBelow(new SpiffeId(template.prefix().trustDomain(), "/spike"))) {
       return "IDs under /spike are reserved for built-in roles, and this one names none";
@@ -111,7 +111,7 @@ final class Binding {
         : "every JWT of the issuer would get this identity; bind a claim, or use one in the SPIFFE ID";
   }
 
-  private @Nullable String privilegedFault(String tenant) {
+  private @Nullable String privilegedError(String tenant) {
     if (!privileges.scope.map(Scope::tenant).orElse("").equals(tenant)
         || (tenant.isEmpty() ? privileges.scope.isPresent() : !privileges.roles.isEmpty())) {
       // A tenant must be able to see, in its own issuers, everyone who can log in as its pilot.

@@ -22,8 +22,8 @@ public final class InvalidJwtException extends Exception {
   }
 
   /** The same rejection of a JWT whose signature is valid. */
-  InvalidJwtException signedFor(String who) {
-    return new InvalidJwtException(String.valueOf(getMessage()), true, who);
+  InvalidJwtException signedFor(String jwtSubject) {
+    return new InvalidJwtException(String.valueOf(getMessage()), true, jwtSubject);
   }
 
   /** Whether the issuer really signed the JWT. */

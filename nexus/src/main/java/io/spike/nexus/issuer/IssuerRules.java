@@ -90,8 +90,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
     require(!role.spiffeId().isEmpty() && role.spiffeId().chars().allMatch(c -> c > ' ' && c <= '~'),
         where + "spiffeId is required, and cannot contain spaces or non-ASCII characters");
     parse(where + "spiffeId", role.spiffeId(), _ -> new Binding(role, trustRoots));
-    String fault = new Binding(role, trustRoots).fault(issuer.tenant(), issuer.boundClaims());
-    require(fault == null, where + fault);
+    String error = new Binding(role, trustRoots).validationError(issuer.tenant(), issuer.boundClaims());
+    require(error == null, where + error);
     require(TOKEN_TYPES.contains(role.tokenType()), where + "tokenType must be batch, service or periodic");
     require(role.ttlSeconds() >= 0 && role.ttlSeconds() <= maxTtl.toSeconds(),
         where + "the TTL must be at most " + maxTtl.toSeconds() + " seconds; SPIKE_NEXUS_TOKEN_TTL sets this limit");
@@ -104,28 +104,28 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
    * Throws a 400 if a new or changed role admits a public service's other customers. A role that keeps its ID passes, so
    * that one which an earlier version accepted does not block a change of the keys or of other roles.
    */
-  static void requireOwnerBound(@Nullable Issuer old, Issuer wanted) throws Failure {
-    for (IssuerRole role : wanted.roles()) {
-      Optional<PublicService> service = PublicService.admittingStrangers(wanted, role);
-      if (service.isPresent() && (old == null || old.roles().stream().noneMatch(was -> was.id() == role.id()))) {
+  static void requireOwnerBound(@Nullable Issuer old, Issuer requested) throws Failure {
+    for (IssuerRole role : requested.roles()) {
+      Optional<PublicService> service = PublicService.admittingOutsiders(requested, role);
+      if (service.isPresent() && (old == null || old.roles().stream().noneMatch(previous -> previous.id() == role.id()))) {
         throw Failure.badRequest("role '" + role.name() + "': " + service.get().advice());
       }
     }
   }
 
-  /** Why only a superuser may replace {@code old} with {@code wanted}; empty if a tenant's pilot may. */
-  Optional<String> whySuperuserOnly(@Nullable Issuer old, Issuer wanted, List<Issuer> systemIssuers) {
-    Optional<KeyLocation> location = KeyLocation.of(wanted);
+  /** Why only a superuser may replace {@code old} with {@code requested}; empty if a tenant's pilot may. */
+  Optional<String> whySuperuserOnly(@Nullable Issuer old, Issuer requested, List<Issuer> systemIssuers) {
+    Optional<KeyLocation> location = KeyLocation.of(requested);
     if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
       return Optional.of("only a superuser can set URLs that the server fetches; use static keys instead");
     }
-    if (!wanted.clientId().isEmpty() && Stream.concat(Stream.ofNullable(old), systemIssuers.stream())
-        .noneMatch(approved -> ProviderTrust.sameProvider(approved, wanted))) {
+    if (!requested.clientId().isEmpty() && Stream.concat(Stream.ofNullable(old), systemIssuers.stream())
+        .noneMatch(approved -> ProviderTrust.sameProvider(approved, requested))) {
       return Optional.of("only a superuser can choose the provider at which people sign in; omit the client ID, or use"
           + " the provider URL and CA of a system issuer that has one");
     }
-    boolean sameTrust = old != null && old.with(List.of(), 0).equals(wanted.with(List.of(), 0));
-    for (IssuerRole role : wanted.roles()) {
+    boolean sameTrust = old != null && old.with(List.of(), 0).equals(requested.with(List.of(), 0));
+    for (IssuerRole role : requested.roles()) {
       if (new Binding(role, trustRoots).isPrivileged() && !(sameTrust && old != null && old.roles().contains(role))) {
         return Optional.of("role '" + role.name() + "' grants a pilot or auditor role, so only a superuser can change"
             + " it or the issuer's own settings");

@@ -18,7 +18,7 @@ final class IssuerWarnings {
     List<IssuerWarning> warnings = new ArrayList<>();
     List<Binding> others = new ArrayList<>();
     for (Binding binding : bindings) {
-      PublicService.admittingStrangers(issuer, binding.role()).ifPresentOrElse(
+      PublicService.admittingOutsiders(issuer, binding.role()).ifPresentOrElse(
           service -> warnings.add(new IssuerWarning(issuer.name(), IssuerWarning.OPEN_TO_STRANGERS,
               "role '" + binding.role().name()
                   + (PublicService.disables(issuer, binding) ? "' is disabled: " : "' admits strangers: ")

@@ -75,19 +75,19 @@ public final class Issuers {
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.at(head.last()).definition() : null;
-      Issuer wanted = withRoleIds(draft, old);
-      if (old != null && wanted.equals(old.with(old.roles(), 0))) {
+      Issuer requested = withRoleIds(draft, old);
+      if (old != null && requested.equals(old.with(old.roles(), 0))) {
         return new Result<>(old, store.state().position());
       }
       long version = old == null ? 0 : old.version();
       if (cas.orElse(version) != version) {
         throw Failure.conflict(version);
       }
-      requireAllowed(call, tenant, old, wanted);
-      requireKeys(old, wanted);
+      requireAllowed(call, tenant, old, requested);
+      requireKeys(old, requested);
       try {
-        LogPosition written = write(call, tenant, head, wanted);
-        return new Result<>(wanted.with(wanted.roles(), written.sequence()), written);
+        LogPosition written = write(call, tenant, head, requested);
+        return new Result<>(requested.with(requested.roles(), written.sequence()), written);
       } catch (RefusedException e) {
         // After an earlier attempt of this request, or another writer, the issuer may already be as wanted.
         Await.on(store.log().await(e.sequence()), call.deadline());
@@ -108,16 +108,16 @@ public final class Issuers {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.at(head.last()).definition() : null;
       long version = old == null ? 0 : old.version();
-      Issuer wanted = withRoleIds(draft, old);
-      wanted = wanted.with(wanted.roles(), version);
-      if (!wanted.equals(old)) {
+      Issuer requested = withRoleIds(draft, old);
+      requested = requested.with(requested.roles(), version);
+      if (!requested.equals(old)) {
         if (cas.orElse(version) != version) {
           throw Failure.conflict(version);
         }
-        requireAllowed(call, tenant, old, wanted);
+        requireAllowed(call, tenant, old, requested);
         requireOpenToCaller(call, store.state(), tenant);
       }
-      return wanted;
+      return requested;
     });
   }
 
@@ -127,13 +127,13 @@ public final class Issuers {
         IssuerWarnings.ofProvider(issuer, registry).stream()).toList();
   }
 
-  private void requireAllowed(Call call, int tenant, @Nullable Issuer old, Issuer wanted) throws Exception {
-    IssuerRules.requireOwnerBound(old, wanted);
+  private void requireAllowed(Call call, int tenant, @Nullable Issuer old, Issuer requested) throws Exception {
+    IssuerRules.requireOwnerBound(old, requested);
     if (old == null && store.issuers().entries(tenant).size() >= IssuerRules.MAX_ISSUERS) {
       throw Failure.badRequest("a tenant is limited to " + IssuerRules.MAX_ISSUERS + " issuers; delete one first");
     }
     Optional<String> reason = call.principal().scope()
-        .flatMap(_ -> rules.whySuperuserOnly(old, wanted, registry.systemIssuers()));
+        .flatMap(_ -> rules.whySuperuserOnly(old, requested, registry.systemIssuers()));
     if (reason.isPresent()) {
       throw call.permissions().explainedDenial(reason.get());
     }
@@ -145,8 +145,8 @@ public final class Issuers {
     }
   }
 
-  private static void requireKeys(@Nullable Issuer old, Issuer wanted) throws Failure {
-    Optional<KeyLocation> location = KeyLocation.of(wanted);
+  private static void requireKeys(@Nullable Issuer old, Issuer requested) throws Failure {
+    Optional<KeyLocation> location = KeyLocation.of(requested);
     if (location.isPresent() && (old == null || !location.equals(KeyLocation.of(old)))) {
       try {
         var _ = location.get().fetch();
@@ -156,11 +156,11 @@ public final class Issuers {
     }
   }
 
-  private LogPosition write(Call call, int tenant, IssuerHead head, Issuer wanted) throws Exception {
-    Mutation mutation = Mutation.of(wanted.name(), new IssuerCommand.WriteIssuer(head.last()),
-        IssuerRegistry.encode(wanted));
+  private LogPosition write(Call call, int tenant, IssuerHead head, Issuer requested) throws Exception {
+    Mutation mutation = Mutation.of(requested.name(), new IssuerCommand.WriteIssuer(head.last()),
+        IssuerRegistry.encode(requested));
     Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation), view -> {
-      Caller caller = call.permissions().on(view);
+      Caller caller = call.permissions().authorize(view);
       requireOpenToCaller(call, view, tenant);
       return new Writer.Authorized(tenant, caller);
     });
@@ -175,8 +175,8 @@ public final class Issuers {
             : List.of();
     return draft.with(draft.roles().stream().sorted(Comparator.comparing(IssuerRole::name))
         .map(role -> role.withId(kept.stream()
-            .filter(was -> was.name().equals(role.name()) && was.spiffeId().equals(role.spiffeId())
-                && was.boundClaims().equals(role.boundClaims()))
+            .filter(previous -> previous.name().equals(role.name()) && previous.spiffeId().equals(role.spiffeId())
+                && previous.boundClaims().equals(role.boundClaims()))
             .map(IssuerRole::id).findFirst().orElseGet(Issuers::newRoleId)))
         .toList(), 0);
   }

@@ -44,7 +44,7 @@ record PublicService(List<String> issuers, Pattern ownerPrefix, List<String> own
           NO_PREFIX, List.of("sub", "oid", "email")));
 
   /** The issuer's service, if the bound claims of the issuer and the role do not exclude its other customers. */
-  static Optional<PublicService> admittingStrangers(Issuer issuer, IssuerRole role) {
+  static Optional<PublicService> admittingOutsiders(Issuer issuer, IssuerRole role) {
     return ALL.stream().filter(service -> service.issuers.contains(issuer.issuer()))
         .filter(
             service -> Stream.concat(issuer.boundClaims().entrySet().stream(), role.boundClaims().entrySet().stream())
@@ -57,7 +57,7 @@ record PublicService(List<String> issuers, Pattern ownerPrefix, List<String> own
    * its users, or one that has permissions by default.
    */
   static boolean disables(Issuer issuer, Binding binding) {
-    return admittingStrangers(issuer, binding.role()).filter(service -> !binding.isSeparatedBy(service.ownerClaims))
+    return admittingOutsiders(issuer, binding.role()).filter(service -> !binding.isSeparatedBy(service.ownerClaims))
         .isPresent();
   }
 

@@ -50,7 +50,7 @@ public final class TrustedIssuer {
               : "the role name is invalid"));
       if (PublicService.disables(definition, binding)) {
         throw new InvalidJwtException("the role is disabled until an administrator changes it: "
-            + PublicService.admittingStrangers(definition, binding.role()).orElseThrow().advice());
+            + PublicService.admittingOutsiders(definition, binding.role()).orElseThrow().advice());
       }
       return new Identity(binding.identity(claims), binding.role(), subject);
     } catch (InvalidJwtException e) {

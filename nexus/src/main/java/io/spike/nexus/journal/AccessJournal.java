@@ -2,7 +2,7 @@ package io.spike.nexus.journal;
 
 import io.spike.nexus.access.Principal;
 import io.spike.nexus.access.Scope;
-import io.spike.nexus.audit.Answer;
+import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.log.Clocks;
 import io.spike.store.Accesses;
@@ -17,7 +17,7 @@ import java.time.Duration;
  * caller is confined, whose policy allowed a listing, or that owns the path. Thread-safe; no lock is held while a
  * record is encrypted.
  */
-public final class AccessJournal implements Audit.Responses {
+public final class AccessJournal implements Audit.AccessLog {
 
   private static final int MAX_PATH = 500;
   /** Extra time for a response completed just before the deadline; clients wait slightly longer. */
@@ -37,35 +37,35 @@ public final class AccessJournal implements Audit.Responses {
   }
 
   @Override
-  public void keep(Answer answer) throws Exception {
+  public void append(AccessEvent event) throws Exception {
     if (store.state().cluster() == null) {
       // There is no log yet, and no data that the record could be about.
       return;
     }
-    String subject = answer.subject();
-    long time = Clocks.nanos(answer.time());
-    Accesses.EncryptedRecord record = store.accesses().encrypt(tenant(answer),
-        new AccessRecord(answer.caller().spiffeId(), answer.permissions().access().operation().word(),
-            subject.length() > MAX_PATH ? subject.substring(0, MAX_PATH) : subject, answer.caller().policy(),
-            answer.caller().address(), answer.request(), time, answer.outcome(), answer.version(), 1, time,
-            answer.caller().presenter(), answer.caller().login()));
-    Waiting waiting = journal.append(record.tenant(), record.encrypted());
+    String subject = event.subject();
+    long time = Clocks.nanos(event.time());
+    Accesses.EncryptedRecord record = store.accesses().encrypt(tenant(event),
+        new AccessRecord(event.caller().spiffeId(), event.permissions().access().operation().word(),
+            subject.length() > MAX_PATH ? subject.substring(0, MAX_PATH) : subject, event.caller().policy(),
+            event.caller().address(), event.requestId(), time, event.outcome(), event.version(), 1, time,
+            event.caller().presenter(), event.caller().login()));
+    PendingRecord waiting = journal.append(record.tenant(), record.encrypted());
     if ((modes.of(record.tenant()) == RecordingMode.STRICT || task.isDraining()) && store.unsealing().isUnsealed()) {
-      task.bringNow(waiting, answer.deadline().plus(GRACE));
+      task.awaitCommit(waiting, event.deadline().plus(GRACE));
     }
   }
 
-  private static String tenant(Answer answer) {
-    String resource = answer.permissions().access().resource();
-    Principal principal = answer.permissions().access().principal();
+  private static String tenant(AccessEvent event) {
+    String resource = event.permissions().access().resource();
+    Principal principal = event.permissions().access().principal();
     if (!principal.restriction().isEmpty()) {
       return principal.restriction();
     }
     return resource.equals(ReservedPaths.CIPHER)
         ? principal.tenant()
         : principal.scope().map(Scope::tenant)
-            .orElseGet(() -> answer.giver().isEmpty()
+            .orElseGet(() -> event.policyTenant().isEmpty()
                 ? TenantPath.find(resource).map(TenantPath::tenant).orElse("")
-                : answer.giver());
+                : event.policyTenant());
   }
 }

@@ -24,13 +24,13 @@ final class Frame {
 
   private final boolean folds;
   private final List<byte[]> records = new ArrayList<>();
-  private final Map<AccessRecord, Like> likes = new HashMap<>();
+  private final Map<AccessRecord, Group> groups = new HashMap<>();
   private int bytes;
 
-  private static final class Like {
+  private static final class Group {
     private int singles;
-    private int place;
-    private @Nullable AccessRecord others;
+    private int index;
+    private @Nullable AccessRecord aggregate;
   }
 
   Frame(boolean folds) {
@@ -52,23 +52,23 @@ final class Frame {
   }
 
   private boolean isFolded(AccessRecord one) {
-    Like like = likes.computeIfAbsent(one.kind(), _ -> new Like());
-    AccessRecord others = like.others;
-    if (like.singles < SINGLE) {
-      like.singles++;
+    Group group = groups.computeIfAbsent(one.kind(), _ -> new Group());
+    AccessRecord aggregate = group.aggregate;
+    if (group.singles < SINGLE) {
+      group.singles++;
       return false;
     }
-    if (others == null) {
-      like.place = records.size();
+    if (aggregate == null) {
+      group.index = records.size();
     }
-    like.others = others == null ? one : others.merge(one);
-    return others != null;
+    group.aggregate = aggregate == null ? one : aggregate.merge(one);
+    return aggregate != null;
   }
 
   List<byte[]> records() {
-    for (Like like : likes.values()) {
-      if (like.others != null && like.others.count() > 1) {
-        records.set(like.place, like.others.encode());
+    for (Group group : groups.values()) {
+      if (group.aggregate != null && group.aggregate.count() > 1) {
+        records.set(group.index, group.aggregate.encode());
       }
     }
     return records;

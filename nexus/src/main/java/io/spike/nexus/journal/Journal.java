@@ -49,7 +49,7 @@ public final class Journal implements AutoCloseable {
   private final IntToLongFunction recorded;
   private final long start;
   private final RunningTask syncing;
-  private final Queue<Arrived> arrived = new ConcurrentLinkedQueue<>();
+  private final Queue<PendingAppend> queue = new ConcurrentLinkedQueue<>();
   private final ReentrantLock lock = new ReentrantLock();
   /** Oldest first; the last is being written. This and the following fields are guarded by the lock. */
   private final Deque<JournalFile> files = new ArrayDeque<>();
@@ -57,7 +57,7 @@ public final class Journal implements AutoCloseable {
   private @Nullable JournalFile written;
   private long nextFile;
   private long bytes;
-  private boolean refuses;
+  private boolean rejecting;
 
   private static final class Numbers {
     private final long start;
@@ -69,17 +69,17 @@ public final class Journal implements AutoCloseable {
   }
 
   /** A record waiting to be written. Its outcome is guarded by the lock. */
-  private static final class Arrived {
+  private static final class PendingAppend {
     private final int tenant;
     private final byte[] encrypted;
-    private final long most;
-    private @Nullable Waiting kept;
+    private final long limit;
+    private @Nullable PendingRecord stored;
     private String refusal = "";
 
-    private Arrived(int tenant, byte[] encrypted, long most) {
+    private PendingAppend(int tenant, byte[] encrypted, long limit) {
       this.tenant = tenant;
       this.encrypted = encrypted;
-      this.most = most;
+      this.limit = limit;
     }
   }
 
@@ -95,15 +95,15 @@ public final class Journal implements AutoCloseable {
     this.recorded = recorded;
     this.maxBytes = maxBytes;
     Files.createDirectories(directory);
-    List<Path> left = new ArrayList<>();
+    List<Path> leftovers = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, FILES)) {
-      found.forEach(left::add);
+      found.forEach(leftovers::add);
     }
-    Collections.sort(left);
+    Collections.sort(leftovers);
     long newest = 0;
-    for (Path path : left) {
-      JournalFile file = JournalFile.left(path);
-      newest = file.read().stream().mapToLong(Waiting::start).reduce(newest, Math::max);
+    for (Path path : leftovers) {
+      JournalFile file = JournalFile.openExisting(path);
+      newest = file.read().stream().mapToLong(PendingRecord::start).reduce(newest, Math::max);
       files.add(file);
       bytes += file.bytes();
       nextFile = Long.parseLong(path.getFileName().toString().replaceFirst("\\..*", "")) + 1;
@@ -132,50 +132,50 @@ public final class Journal implements AutoCloseable {
    *
    * @throws Failure not ready, if the journal is full; nothing is stored
    */
-  public Waiting append(int tenant, byte[] encrypted) throws Failure {
-    return append(new Arrived(tenant, encrypted, maxBytes));
+  public PendingRecord append(int tenant, byte[] encrypted) throws Failure {
+    return append(new PendingAppend(tenant, encrypted, maxBytes));
   }
 
   /** Appends a record that reports lost records, even if the journal is full. */
-  Waiting appendAnyway(int tenant, byte[] encrypted) throws Failure {
-    return append(new Arrived(tenant, encrypted, Long.MAX_VALUE));
+  PendingRecord appendIgnoringLimit(int tenant, byte[] encrypted) throws Failure {
+    return append(new PendingAppend(tenant, encrypted, Long.MAX_VALUE));
   }
 
-  private Waiting append(Arrived record) throws Failure {
-    arrived.add(record);
+  private PendingRecord append(PendingAppend record) throws Failure {
+    queue.add(record);
     lock.lock();
     try {
-      if (record.kept == null && record.refusal.isEmpty()) {
+      if (record.stored == null && record.refusal.isEmpty()) {
         write();
       }
     } finally {
       lock.unlock();
     }
-    Waiting kept = record.kept;
-    if (kept == null) {
+    PendingRecord stored = record.stored;
+    if (stored == null) {
       throw Failure.notReady(Reason.OVERLOADED,
           "this node cannot write access records because its audit journal is full or not writable; "
               + "retry on another node");
     }
-    return kept;
+    return stored;
   }
 
   /** Writes all waiting records at once. */
   private void write() {
-    List<Arrived> all = new ArrayList<>();
-    List<Waiting> records = new ArrayList<>();
-    long more = 0;
-    for (Arrived each; (each = arrived.poll()) != null;) {
+    List<PendingAppend> all = new ArrayList<>();
+    List<PendingRecord> records = new ArrayList<>();
+    long addedBytes = 0;
+    for (PendingAppend each; (each = queue.poll()) != null;) {
       // A clock that was set back must not put this start before one that the log knows.
       Numbers ofTenant = numbers.computeIfAbsent(each.tenant,
           number -> new Numbers(Math.max(start, recorded.applyAsLong(number) + 1)));
-      Waiting record = new Waiting(each.tenant, ofTenant.start, ofTenant.last + 1, each.encrypted);
-      if (bytes + more + JournalFile.size(record) > each.most) {
+      PendingRecord record = new PendingRecord(each.tenant, ofTenant.start, ofTenant.last + 1, each.encrypted);
+      if (bytes + addedBytes + JournalFile.size(record) > each.limit) {
         each.refusal = "it is full with " + bytes + " bytes not yet committed to the log";
-        refuses(each.refusal);
+        setRejection(each.refusal);
       } else {
         ofTenant.last++;
-        more += JournalFile.size(record);
+        addedBytes += JournalFile.size(record);
         all.add(each);
         records.add(record);
       }
@@ -184,27 +184,27 @@ public final class Journal implements AutoCloseable {
       if (!records.isEmpty()) {
         file().append(records);
       }
-      bytes += more;
+      bytes += addedBytes;
       for (int i = 0; i < all.size(); i++) {
-        all.get(i).kept = records.get(i);
+        all.get(i).stored = records.get(i);
       }
       if (!records.isEmpty()) {
-        refuses("");
+        setRejection("");
       }
     } catch (IOException e) {
-      for (Arrived each : all) {
+      for (PendingAppend each : all) {
         Objects.requireNonNull(numbers.get(each.tenant)).last--;
         each.refusal = String.valueOf(e.getMessage());
       }
-      refuses(String.valueOf(e.getMessage()));
+      setRejection(String.valueOf(e.getMessage()));
     }
   }
 
   /** Logs once when rejections start and once when they stop; a full disk can cause thousands. */
-  private void refuses(String why) {
-    if (refuses == why.isEmpty()) {
-      refuses = !why.isEmpty();
-      if (refuses) {
+  private void setRejection(String why) {
+    if (rejecting == why.isEmpty()) {
+      rejecting = !why.isEmpty();
+      if (rejecting) {
         LOG.error("journal {} cannot accept records, so audited requests fail with 503: {}", directory, why);
       } else {
         LOG.info("journal {} is accepting records again", directory);
@@ -224,7 +224,7 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Ends the current file and returns all files, oldest first. */
-  List<JournalFile> ended() throws IOException {
+  List<JournalFile> rollOver() throws IOException {
     List<JournalFile> all;
     lock.lock();
     try {
@@ -252,9 +252,9 @@ public final class Journal implements AutoCloseable {
   }
 
   /** Rewrites an ended file with only these records; the others are in the log. */
-  void keep(JournalFile file, List<Waiting> records) throws IOException {
+  void retain(JournalFile file, List<PendingRecord> records) throws IOException {
     long before = file.bytes();
-    file.keep(records);
+    file.rewrite(records);
     lock.lock();
     try {
       bytes += file.bytes() - before;
@@ -307,6 +307,6 @@ public final class Journal implements AutoCloseable {
   @Override
   public void close() throws IOException {
     syncing.stop();
-    ended();
+    rollOver();
   }
 }

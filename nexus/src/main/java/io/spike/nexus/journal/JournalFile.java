@@ -50,7 +50,7 @@ final class JournalFile {
   }
 
   /** Opens a file left by an earlier start. */
-  static JournalFile left(Path path) throws IOException {
+  static JournalFile openExisting(Path path) throws IOException {
     return new JournalFile(path, Files.getLastModifiedTime(path).toInstant(), null, Files.size(path));
   }
 
@@ -63,15 +63,15 @@ final class JournalFile {
     return bytes;
   }
 
-  static int size(Waiting record) {
+  static int size(PendingRecord record) {
     return FRAME + NUMBERS + record.encrypted().length;
   }
 
   /** Writes records to the operating system: all of them, or none if this throws. */
-  void append(List<Waiting> records) throws IOException {
+  void append(List<PendingRecord> records) throws IOException {
     byte[] frame = frames(records);
     RandomAccessFile file = Objects.requireNonNull(out, "cannot append to a closed journal file");
-    cutTorn(file);
+    truncateTornWrite(file);
     torn = true;
     file.write(frame);
     torn = false;
@@ -83,7 +83,7 @@ final class JournalFile {
    * Truncates a failed write so that it does not end up between valid records. Some file systems need free space even
    * for this, so it is retried until it succeeds.
    */
-  private void cutTorn(RandomAccessFile file) throws IOException {
+  private void truncateTornWrite(RandomAccessFile file) throws IOException {
     if (torn) {
       file.setLength(bytes);
       file.seek(bytes);
@@ -92,15 +92,15 @@ final class JournalFile {
   }
 
   /** Atomically replaces the content with these records. The file must have ended. */
-  void keep(List<Waiting> records) throws IOException {
+  void rewrite(List<PendingRecord> records) throws IOException {
     byte[] kept = frames(records);
     FileTrees.write(path, kept);
     bytes = kept.length;
   }
 
-  private static byte[] frames(List<Waiting> records) {
+  private static byte[] frames(List<PendingRecord> records) {
     ByteBuffer out = ByteBuffer.allocate(records.stream().mapToInt(JournalFile::size).sum());
-    for (Waiting record : records) {
+    for (PendingRecord record : records) {
       int at = out.position();
       int length = size(record) - FRAME;
       out.putInt(length).putInt(0).putInt(record.tenant()).putLong(record.start()).putLong(record.number())
@@ -139,7 +139,7 @@ final class JournalFile {
   synchronized void end() throws IOException {
     RandomAccessFile file = out;
     if (file != null) {
-      cutTorn(file);
+      truncateTornWrite(file);
       sync();
       out = null;
       file.close();
@@ -147,9 +147,9 @@ final class JournalFile {
   }
 
   /** All complete records in order, up to any torn by a machine crash. */
-  List<Waiting> read() throws IOException {
+  List<PendingRecord> read() throws IOException {
     ByteBuffer in = ByteBuffer.wrap(Files.readAllBytes(path));
-    List<Waiting> records = new ArrayList<>();
+    List<PendingRecord> records = new ArrayList<>();
     unread = in.remaining();
     while (in.remaining() >= FRAME + NUMBERS) {
       int length = in.getInt();
@@ -162,7 +162,7 @@ final class JournalFile {
       long number = in.getLong();
       byte[] encrypted = new byte[length - NUMBERS];
       in.get(encrypted);
-      records.add(new Waiting(tenant, start, number, encrypted));
+      records.add(new PendingRecord(tenant, start, number, encrypted));
       unread = in.remaining();
     }
     return records;

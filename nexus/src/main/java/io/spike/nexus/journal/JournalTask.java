@@ -46,9 +46,9 @@ import org.slf4j.LoggerFactory;
 public final class JournalTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(JournalTask.class);
-  private static final Duration BETWEEN = Duration.ofMillis(800);
-  private static final Duration DEADLINE = Duration.ofSeconds(5);
-  private static final Duration CLOSE_DEADLINE = Duration.ofSeconds(2);
+  private static final Duration FLUSH_INTERVAL = Duration.ofMillis(800);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
   /** How long to wait for a tenant's keys. Such a tenant gets no new records, so few are waiting. */
   private static final Duration TIMEOUT_WITH_KEYS = Duration.ofHours(1);
   private static final int SYSTEM = 0;
@@ -61,7 +61,7 @@ public final class JournalTask implements AutoCloseable {
   private final Caller self;
   private final RecordingMode.OfTenant modes;
   /** Tenants whose keys are unavailable although this node is unsealed, and since when. */
-  private final Map<Integer, Instant> closed = new HashMap<>();
+  private final Map<Integer, Instant> keylessSince = new HashMap<>();
   /** Held while records are submitted. */
   private final ReentrantLock submitting = new ReentrantLock();
   private final RunningTask running;
@@ -97,23 +97,23 @@ public final class JournalTask implements AutoCloseable {
     this.modes = modes;
     this.self = new Caller(self, "this node answered", "");
     // One second's records take about 0.1 s of CPU; on a virtual thread that would delay requests.
-    this.running = PeriodicTask.every("journal", BETWEEN, () -> bring(() -> clock.instant().plus(DEADLINE)))
+    this.running = PeriodicTask.every("journal", FLUSH_INTERVAL, () -> flush(() -> clock.instant().plus(FLUSH_TIMEOUT)))
         .when(RunCondition.withKeys(store)).asHeavy().start();
   }
 
   /** Returns false if some tenant's records must wait for its keys. */
-  private boolean bring(Supplier<Instant> deadline) throws Exception {
+  private boolean flush(Supplier<Instant> deadline) throws Exception {
     submitting.lockInterruptibly();
     try {
       if (preparation != null) {
         preparation.run(this, deadline.get());
         preparation = null;
       }
-      Set<Integer> behind = new HashSet<>();
-      for (JournalFile file : journal.ended()) {
-        bring(file, behind, deadline);
+      Set<Integer> blocked = new HashSet<>();
+      for (JournalFile file : journal.rollOver()) {
+        flush(file, blocked, deadline);
       }
-      return behind.isEmpty();
+      return blocked.isEmpty();
     } finally {
       submitting.unlock();
     }
@@ -122,12 +122,12 @@ public final class JournalTask implements AutoCloseable {
   /** Submits all pending records now, and stays {@linkplain #isDraining draining} for {@code period}. */
   void drain(Duration period, Instant deadline) throws Exception {
     drainingUntil = System.nanoTime() + period.toNanos();
-    if (!bring(() -> deadline)) {
+    if (!flush(() -> deadline)) {
       throw new IOException("some records belong to a tenant whose keys are unavailable");
     }
   }
 
-  /** Whether responses must wait for {@link #bringNow}. Ask after appending, so that a drain misses no record. */
+  /** Whether responses must wait for {@link #awaitCommit}. Ask after appending, so that a drain misses no record. */
   boolean isDraining() {
     return drainingUntil - System.nanoTime() > 0;
   }
@@ -135,48 +135,48 @@ public final class JournalTask implements AutoCloseable {
   /**
    * Submits a file's records, each tenant independently.
    *
-   * @param behind tenants with records pending in an earlier file, which a later record in the log would supersede;
+   * @param blocked tenants with records pending in an earlier file, which a later record in the log would supersede;
    *     updated by this method
    */
-  private void bring(JournalFile file, Set<Integer> behind, Supplier<Instant> deadline) throws Exception {
-    List<Waiting> all = file.read();
-    Map<Integer, List<Waiting>> byTenant = all.stream()
-        .collect(Collectors.groupingBy(Waiting::tenant, TreeMap::new, Collectors.toList()));
-    List<Waiting> left = new ArrayList<>();
-    for (Map.Entry<Integer, List<Waiting>> ofTenant : byTenant.entrySet()) {
-      List<Waiting> records = ofTenant.getValue();
-      if (behind.contains(ofTenant.getKey()) || !areBrought(records, deadline)) {
-        behind.add(ofTenant.getKey());
-        left.addAll(records.subList(firstLeft(records, 0), records.size()));
+  private void flush(JournalFile file, Set<Integer> blocked, Supplier<Instant> deadline) throws Exception {
+    List<PendingRecord> all = file.read();
+    Map<Integer, List<PendingRecord>> byTenant = all.stream()
+        .collect(Collectors.groupingBy(PendingRecord::tenant, TreeMap::new, Collectors.toList()));
+    List<PendingRecord> pending = new ArrayList<>();
+    for (Map.Entry<Integer, List<PendingRecord>> ofTenant : byTenant.entrySet()) {
+      List<PendingRecord> records = ofTenant.getValue();
+      if (blocked.contains(ofTenant.getKey()) || !tryFlush(records, deadline)) {
+        blocked.add(ofTenant.getKey());
+        pending.addAll(records.subList(firstPending(records, 0), records.size()));
       }
     }
-    if (!left.isEmpty() && left.size() == all.size()) {
+    if (!pending.isEmpty() && pending.size() == all.size()) {
       return;
     }
     // Both deleting and rewriting the file discard its unreadable tail.
     if (file.unread() > 0) {
-      tell("what " + file.unread() + " damaged bytes of a file held, behind " + all.size() + " records",
+      reportLoss("what " + file.unread() + " damaged bytes of a file held, behind " + all.size() + " records",
           "the file is torn or damaged");
     }
-    if (left.isEmpty()) {
+    if (pending.isEmpty()) {
       journal.remove(file);
     } else {
-      journal.keep(file, left);
+      journal.retain(file, pending);
     }
   }
 
   /** Submits one tenant's records in order. Returns false if some must wait for a reason specific to that tenant. */
-  private boolean areBrought(List<Waiting> records, Supplier<Instant> deadline) throws Exception {
+  private boolean tryFlush(List<PendingRecord> records, Supplier<Instant> deadline) throws Exception {
     int tenant = records.getFirst().tenant();
     try {
-      bring(records, deadline);
-      closed.remove(tenant);
+      flush(records, deadline);
+      keylessSince.remove(tenant);
       return true;
     } catch (SealedException e) {
       if (!store.unsealing().isUnsealed()) {
         throw e;
       }
-      Instant since = closed.computeIfAbsent(tenant, _ -> {
+      Instant since = keylessSince.computeIfAbsent(tenant, _ -> {
         LOG.warn("{} is still pending: {}", records.getFirst(), e.getMessage());
         return clock.instant();
       });
@@ -186,31 +186,31 @@ public final class JournalTask implements AutoCloseable {
           || state != Tenant.State.ERASED && clock.instant().isBefore(since.plus(TIMEOUT_WITH_KEYS))) {
         return false;
       }
-      lose(records.subList(firstLeft(records, 0), records.size()), "its tenant's keys did not open");
-      closed.remove(tenant);
+      drop(records.subList(firstPending(records, 0), records.size()), "its tenant's keys did not open");
+      keylessSince.remove(tenant);
       return true;
     }
   }
 
-  private void bring(List<Waiting> records, Supplier<Instant> deadline) throws Exception {
+  private void flush(List<PendingRecord> records, Supplier<Instant> deadline) throws Exception {
     int next = 0;
-    while ((next = firstLeft(records, next)) < records.size()) {
-      Waiting first = records.get(next);
+    while ((next = firstPending(records, next)) < records.size()) {
+      PendingRecord first = records.get(next);
       List<byte[]> frame = frame(records, next);
       if (frame.isEmpty()) {
-        lose(List.of(first), "it does not open");
+        drop(List.of(first), "it does not open");
         next++;
         continue;
       }
       Outcome outcome = writer.control(() -> store.accesses().propose(first.tenant(), self, node, first.start(),
           first.number(), frame), deadline.get());
-      if (firstLeft(records, next) > next) {
+      if (firstPending(records, next) > next) {
         continue;
       }
       if (!isFinal(outcome)) {
         throw new IOException(first + " was rejected: " + outcome);
       }
-      lose(records.subList(next, next + frame.size()), "the log refuses: " + outcome);
+      drop(records.subList(next, next + frame.size()), "the log refuses: " + outcome);
       next += frame.size();
     }
   }
@@ -225,54 +225,54 @@ public final class JournalTask implements AutoCloseable {
    * Drops records of one tenant and start. Later record numbers would show the gap, but there may be none, so the loss
    * is also recorded in the system tenant.
    */
-  private void lose(List<Waiting> records, String why) throws Failure {
+  private void drop(List<PendingRecord> records, String why) throws Failure {
     if (records.isEmpty()) {
       return;
     }
-    Waiting first = records.getFirst();
+    PendingRecord first = records.getFirst();
     String lost = records.size() == 1 ? first.toString() : first + " to " + records.getLast().number();
     if (first.tenant() == SYSTEM) {
       LOG.error("{} will be missing from the audit log: {}", lost, why);
     } else {
-      tell(lost, why);
+      reportLoss(lost, why);
     }
   }
 
   /** Records in the system tenant that a node's pending records may be lost. */
-  Waiting report(LostJournal lost, String why) throws Failure {
+  PendingRecord report(LostJournal lost, String why) throws Failure {
     LOG.warn("{} may be missing from the audit log: {}", lost.text(), why);
     return appendGap(lost.text(), why);
   }
 
-  private void tell(String lost, String why) throws Failure {
+  private void reportLoss(String lost, String why) throws Failure {
     LOG.error("{} will be missing from the audit log: {}", lost, why);
     appendGap(lost, why);
   }
 
-  private Waiting appendGap(String lost, String why) throws Failure {
+  private PendingRecord appendGap(String lost, String why) throws Failure {
     AccessRecord gap = new AccessRecord(self.spiffeId(), "record answers", lost, self.policy(), "",
         UUID.randomUUID().toString(), Clocks.nanos(clock), "lost: " + why);
-    return journal.appendAnyway(SYSTEM, store.accesses().encrypt("", gap).encrypted());
+    return journal.appendIgnoringLimit(SYSTEM, store.accesses().encrypt("", gap).encrypted());
   }
 
   /** The first record from {@code next} on that is not in this node's view of the log. */
-  private int firstLeft(List<Waiting> records, int next) {
+  private int firstPending(List<PendingRecord> records, int next) {
     if (next == records.size()) {
       return next;
     }
     AccessHead head = store.log().accesses(records.get(next).tenant(), node);
-    int left = next;
-    while (left < records.size() && head.covers(records.get(left).start(), records.get(left).number())) {
-      left++;
+    int pending = next;
+    while (pending < records.size() && head.covers(records.get(pending).start(), records.get(pending).number())) {
+      pending++;
     }
-    return left;
+    return pending;
   }
 
   /** The consecutive records from {@code next} on that fit in one entry, stopping at one that does not decrypt. */
-  private List<byte[]> frame(List<Waiting> records, int next) {
+  private List<byte[]> frame(List<PendingRecord> records, int next) {
     Frame frame = new Frame(modes.of(records.get(next).tenant()) == RecordingMode.FOLDED);
     for (int at = next; at < records.size() && !frame.isFull(); at++) {
-      Waiting record = records.get(at);
+      PendingRecord record = records.get(at);
       if (at > next && !record.follows(records.get(at - 1))) {
         break;
       }
@@ -290,7 +290,7 @@ public final class JournalTask implements AutoCloseable {
    *
    * @throws java.util.concurrent.TimeoutException if the deadline passes first; the record will be logged later
    */
-  public void bringNow(Waiting record, Instant deadline) throws Exception {
+  public void awaitCommit(PendingRecord record, Instant deadline) throws Exception {
     while (true) {
       // Read before checking, so that no later entry is missed.
       long next = store.state().sequence() + 1;
@@ -308,9 +308,9 @@ public final class JournalTask implements AutoCloseable {
     if (!running.stop() || !store.unsealing().isUnsealed()) {
       return;
     }
-    Instant deadline = clock.instant().plus(CLOSE_DEADLINE);
+    Instant deadline = clock.instant().plus(CLOSE_TIMEOUT);
     try {
-      bring(() -> deadline);
+      flush(() -> deadline);
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {

@@ -35,7 +35,7 @@ public final class OwnEntries {
     Optional<Integer> number = store.tenants().number(scope.tenant());
     Predicate<Entry> ofTenant = entry -> number.isPresent()
         && (isOf(number.get(), entry) || isAbout(number.get(), entry));
-    if (!scope.isPart()) {
+    if (!scope.isNested()) {
       return ofTenant;
     }
     Optional<Tenant> tenant = number.map(store.state().tenants()::get);

@@ -73,7 +73,7 @@ public final class Reader {
     // Reads use the latest heads, so retry if permissions changed meanwhile.
     while (true) {
       LogState state = store.state();
-      call.permissions().on(state);
+      call.permissions().authorize(state);
       ReadView view = new ReadView(store, state, past(state, call.mode()));
       T found = reading.on(view);
       if (store.policies().isUnchangedSince(state, call.permissions().access().resource())) {

@@ -164,7 +164,7 @@ public final class Writer {
    */
   public Result<Long> write(Call call, String requestId, int tenant, List<Mutation> mutations) throws Exception {
     Outcome.Accepted accepted = write(call, requestId, mutations,
-        view -> new Authorized(tenant, call.permissions().on(view)));
+        view -> new Authorized(tenant, call.permissions().authorize(view)));
     return new Result<>(accepted.versions().getFirst(),
         new LogPosition(accepted.clusterEpoch(), accepted.sequence() + mutations.size() - 1));
   }

@@ -48,7 +48,7 @@ public final class ExpiryMetrics implements MultiCollector {
 
   @Override
   public MetricSnapshots collect() {
-    List<Summary> all = reporting.isMine() ? summaries : List.of();
+    List<Summary> all = reporting.isMet() ? summaries : List.of();
     GaugeSnapshot.Builder expired = GaugeSnapshot.builder().name("spike_secrets_expired")
         .help("Number of a tenant's secrets whose expiration date has passed. Reported by the leader.");
     all.stream().sorted(Comparator.comparingInt(Summary::expired).reversed()).limit(RequestMetrics.MAX_TENANTS)

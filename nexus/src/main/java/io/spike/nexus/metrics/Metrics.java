@@ -42,8 +42,8 @@ public final class Metrics {
     registry.register(metrics);
   }
 
-  public void backups(Supplier<Optional<Instant>> proven) {
-    registry.register(new BackupMetrics(proven));
+  public void backups(Supplier<Optional<Instant>> lastVerified) {
+    registry.register(new BackupMetrics(lastVerified));
   }
 
   /** Reports whether the cluster can survive the loss of a zone; {@code warning} says why not. */
@@ -60,8 +60,8 @@ public final class Metrics {
         .callback(sample -> sample.call((double) count.getAsLong())).register(registry);
   }
 
-  public void answered(AuditLine line) {
-    requests.answered(line);
+  public void recordRequest(AuditLine line) {
+    requests.record(line);
   }
 
   public byte[] text() {

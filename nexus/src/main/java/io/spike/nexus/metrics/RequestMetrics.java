@@ -35,7 +35,7 @@ final class RequestMetrics {
         .labelNames("tenant", "outcome").withoutExemplars().register(registry);
   }
 
-  void answered(AuditLine line) {
+  void record(AuditLine line) {
     String outcome = outcome(line.status());
     durations.labelValues(line.action(), outcome).observe(line.took().toNanos() / NANOS_PER_SECOND);
     if (!line.tenant().equals(SYSTEM) && (line.action().startsWith("secret ") || line.action().startsWith("cipher "))) {

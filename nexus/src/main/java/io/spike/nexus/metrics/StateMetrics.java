@@ -46,7 +46,7 @@ final class StateMetrics implements MultiCollector {
     List<MetricSnapshot> all = new ArrayList<>();
     all.add(InfoSnapshot.builder().name("spike_build").help("Build information.")
         .dataPoint(InfoDataPointSnapshot.builder().labels(Labels.of("version", node.version())).build()).build());
-    all.add(gauge("spike_serving", "1 if this node can serve reads and writes.", node.serves() ? 1 : 0));
+    all.add(gauge("spike_serving", "1 if this node can serve reads and writes.", node.isServing() ? 1 : 0));
     all.add(StateSetSnapshot.builder().name("spike_seal_state").help("Seal state of this node.")
         .dataPoint(oneOf(SealState.values(), SealState::wire, node.seal(), Labels.EMPTY)).build());
     all.add(StateSetSnapshot.builder().name("spike_raft_role").help("Raft role of this node.")
@@ -66,15 +66,15 @@ final class StateMetrics implements MultiCollector {
     all.add(gauge("spike_entries_left_out",
         "Entries that this node skips because it cannot decrypt them. Capped at 1000; 0 while sealed.",
         node.skipped()));
-    Journal.Backlog unrecorded = node.unrecorded();
+    Journal.Backlog backlog = node.journalBacklog();
     all.add(gauge("spike_journal_bytes",
         "Size of the access records in this node's journal that are not yet committed to the log.",
-        unrecorded.bytes()));
+        backlog.bytes()));
     all.add(gauge("spike_journal_lag_seconds",
         "Age of the oldest access record not yet committed to the log; 0 if there is none.",
-        unrecorded.age().toNanos() / NANOS_PER_SECOND));
+        backlog.age().toNanos() / NANOS_PER_SECOND));
     all.add(counter("spike_audit_stream_dropped",
-        "Requests dropped from the audit stream because its consumer was too slow.", node.untold()));
+        "Requests dropped from the audit stream because its consumer was too slow.", node.droppedAuditLines()));
     keepers(node.keepers(), all);
     return new MetricSnapshots(all);
   }

@@ -46,15 +46,15 @@ final class TenantMetrics implements MultiCollector {
   private record Filled(String name, Tenant tenant, Usage use) {
 
     /** The used fraction of the tenant's nearest limit; 0 without limits. */
-    double share() {
+    double usedRatio() {
       return DoubleStream.of(of(use.bytes(), TenantSetting.MAX_BYTES), of(use.secrets(), TenantSetting.MAX_SECRETS),
           of(use.versions(), TenantSetting.MAX_VERSIONS), of(use.policies(), TenantSetting.MAX_POLICIES)).max()
           .orElse(0);
     }
 
     private double of(long used, TenantSetting limit) {
-      long most = tenant.settings().get(limit);
-      return most == 0 ? 0 : (double) used / most;
+      long max = tenant.settings().get(limit);
+      return max == 0 ? 0 : (double) used / max;
     }
   }
 
@@ -65,24 +65,24 @@ final class TenantMetrics implements MultiCollector {
         gauge("spike_tenant_limit_used_ratio",
             "Highest ratio of usage to limit among a tenant's byte, secret, version and policy limits; 1 "
                 + "at the limit, 0 without limits.",
-            fullest, Filled::share),
+            fullest, Filled::usedRatio),
         gauge("spike_tenant_bytes", "Encrypted size of a tenant's secret versions.", fullest,
-            filled -> filled.use.bytes()),
+            usage -> usage.use.bytes()),
         gauge("spike_tenant_limit_bytes", "Limit on the encrypted size of a tenant's secret versions.", limited(fullest,
-            TenantSetting.MAX_BYTES), filled -> filled.tenant.settings().get(TenantSetting.MAX_BYTES)),
+            TenantSetting.MAX_BYTES), usage -> usage.tenant.settings().get(TenantSetting.MAX_BYTES)),
         gauge("spike_tenant_secrets", "Number of a tenant's secrets that have a value.", fullest,
-            filled -> filled.use.secrets()),
+            usage -> usage.use.secrets()),
         gauge("spike_tenant_limit_secrets", "Limit on the number of a tenant's secrets.",
             limited(fullest,
                 TenantSetting.MAX_SECRETS),
-            filled -> filled.tenant.settings().get(TenantSetting.MAX_SECRETS)));
+            usage -> usage.tenant.settings().get(TenantSetting.MAX_SECRETS)));
   }
 
   private List<Filled> fullest() {
     try {
       return tenants.get().stream()
           .filter(tenant -> tenant.number() != SYSTEM && tenant.state() != Tenant.State.ERASED)
-          .flatMap(this::filled).sorted(Comparator.comparingDouble(Filled::share).reversed())
+          .flatMap(this::usage).sorted(Comparator.comparingDouble(Filled::usedRatio).reversed())
           .limit(RequestMetrics.MAX_TENANTS).toList();
     } catch (SealedException | IllegalStateException _) {
       // No names are available while sealed or while the store is replaced; still report the other metrics.
@@ -90,18 +90,18 @@ final class TenantMetrics implements MultiCollector {
     }
   }
 
-  private Stream<Filled> filled(Tenant tenant) {
+  private Stream<Filled> usage(Tenant tenant) {
     return names.apply(tenant.number()).map(name -> new Filled(name, tenant, uses.apply(tenant.number()))).stream();
   }
 
   private static List<Filled> limited(List<Filled> all, TenantSetting limit) {
-    return all.stream().filter(filled -> filled.tenant.settings().get(limit) != 0).toList();
+    return all.stream().filter(usage -> usage.tenant.settings().get(limit) != 0).toList();
   }
 
   private static GaugeSnapshot gauge(String name, String help, List<Filled> of, ToDoubleFunction<Filled> value) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-    of.forEach(filled -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", filled.name))
-        .value(value.applyAsDouble(filled)).build()));
+    of.forEach(usage -> gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(Labels.of("tenant", usage.name))
+        .value(value.applyAsDouble(usage)).build()));
     return gauge.build();
   }
 }

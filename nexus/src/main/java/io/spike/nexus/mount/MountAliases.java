@@ -60,7 +60,7 @@ public final class MountAliases {
     Edit edit = table -> {
       String old = table.folders().get(path);
       if (old == null) {
-        MountRules.requireRoom(table, path);
+        MountRules.requireFits(table, path);
         requireNoNamespace(name, path);
       } else if (createOnly && !old.equals(folder)) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS, "the mount alias already exists and points to a different folder");
@@ -93,7 +93,7 @@ public final class MountAliases {
   /** A request that changes nothing writes no entry, so it must be decided on the current state. */
   private void catchUp(Call call) throws Exception {
     reader.confirm(call.deadline());
-    call.permissions().on(store.state());
+    call.permissions().authorize(store.state());
     if (store.state().initialized().featureLevel() < MountTable.SINCE) {
       throw Failure.notReady(Reason.LAGGING,
           "mount aliases require feature level " + MountTable.SINCE

@@ -92,7 +92,7 @@ public final class MountResolver {
     String prefix = new TenantPath(tenant, folder).full();
     if (caller.isAuthorizedByPolicies()) {
       return Stream.of(Permission.READ, Permission.PUT, Permission.LIST)
-          .anyMatch(wanted -> store.policies().allowsWithin(caller.toString(), prefix, wanted));
+          .anyMatch(permission -> store.policies().allowsWithin(caller.toString(), prefix, permission));
     }
     return caller.scope()
         .map(scope -> !tenant.isEmpty() && (prefix.startsWith(scope.root()) || scope.root().startsWith(prefix)))

@@ -59,9 +59,9 @@ public final class MountRules {
     if (folder.getBytes(StandardCharsets.UTF_8).length > MAX_FOLDER + 1) {
       throw Failure.badRequest("a mount's folder can have at most " + MAX_FOLDER + " bytes");
     }
-    String fault = Validation.secretPath(folder);
-    if (fault != null) {
-      throw Failure.badRequest("invalid folder: " + fault);
+    String error = Validation.secretPath(folder);
+    if (error != null) {
+      throw Failure.badRequest("invalid folder: " + error);
     }
     if (!segments(folder).stream().allMatch(MountRules::isAddressable)) {
       throw Failure.badRequest("a mount's folder must have no leading slash, and no empty, '.' or '..' segment");
@@ -73,7 +73,7 @@ public final class MountRules {
   /** Whether a path within {@code tenant} stays there: the system tenant's paths can name other tenants. */
   public static boolean isInside(String tenant, String path) {
     return !tenant.isEmpty() || path.isEmpty()
-        || TenantPath.find(path).filter(place -> place.tenant().isEmpty()).isPresent();
+        || TenantPath.find(path).filter(parsed -> parsed.tenant().isEmpty()).isPresent();
   }
 
   public static void requireInside(String tenant, String path) throws Failure {
@@ -83,7 +83,7 @@ public final class MountRules {
   }
 
   /** Throws unless a new alias fits into the table. As in Vault, mounts cannot contain each other. */
-  static void requireRoom(MountTable table, String path) throws Failure {
+  static void requireFits(MountTable table, String path) throws Failure {
     Optional<String> overlapping = table.folders().keySet().stream()
         .filter(other -> other.startsWith(path) || path.startsWith(other)).findFirst();
     if (overlapping.isPresent()) {

@@ -8,7 +8,7 @@ import io.spike.nexus.call.Failure;
 import io.spike.nexus.call.Result;
 import io.spike.nexus.log.Reader;
 import io.spike.nexus.proof.Prover;
-import io.spike.nexus.tenant.PartLimits;
+import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.Tenants;
 import io.spike.store.EventStore;
 import io.spike.store.Past;
@@ -52,7 +52,7 @@ import java.util.stream.Stream;
 public final class TenantExport {
 
   /** A chunk is full at this size: one more value of up to 1 MiB still fits in a request. */
-  private static final int FULL = 384 * 1024;
+  private static final int MAX_CHUNK_BYTES = 384 * 1024;
   /** The importer writes each version separately, within one request's timeout. */
   private static final int MAX_VERSIONS = 100;
   /** Log entries scanned per history page. */
@@ -61,14 +61,14 @@ public final class TenantExport {
   private final EventStore store;
   private final Reader reader;
   private final Prover prover;
-  private final Function<AuditHistory, byte[]> written;
+  private final Function<AuditHistory, byte[]> historyEncoder;
 
-  /** @param written serializes a history page to its file format */
-  public TenantExport(EventStore store, Reader reader, Function<AuditHistory, byte[]> written) {
+  /** @param historyEncoder serializes a history page to its file format */
+  public TenantExport(EventStore store, Reader reader, Function<AuditHistory, byte[]> historyEncoder) {
     this.store = store;
     this.reader = reader;
     this.prover = new Prover(store);
-    this.written = written;
+    this.historyEncoder = historyEncoder;
   }
 
   /**
@@ -80,7 +80,7 @@ public final class TenantExport {
    * @param notCarried what the file does not contain; set in the last chunk
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Part(byte[] encrypted, String next, long secrets, long versions,
+  public record Chunk(byte[] encrypted, String next, long secrets, long versions,
       List<TenantImport.Loss> notCarried) {}
 
   public Result<ImportKey> importKey() {
@@ -88,25 +88,25 @@ public final class TenantExport {
   }
 
   /** Exports one chunk; {@code after} is the previous chunk's {@code next}, empty for the first. */
-  public Result<Part> part(Call call, String tenant, ImportKey taker, String after) throws Exception {
-    Place place = after.isEmpty() ? first(call) : Place.parse(after);
-    reader.await(new Position(store.state().position().clusterEpoch(), place.sequence), call.deadline());
+  public Result<Chunk> exportChunk(Call call, String tenant, ImportKey recipient, String after) throws Exception {
+    Cursor cursor = after.isEmpty() ? first(call) : Cursor.parse(after);
+    reader.await(new Position(store.state().position().clusterEpoch(), cursor.sequence), call.deadline());
     LogState view = store.state();
-    call.permissions().on(view);
+    call.permissions().authorize(view);
     int number = store.tenants().number(tenant).orElseThrow(Tenants::unknown);
     Tenant record = Optional.ofNullable(view.tenants().get(number)).orElseThrow(Tenants::unknown);
     TenantClosedException.requireKeys(record.state());
-    Origin origin = store.tenantChunks().origin(tenant, place.sequence, place.file);
-    GrowingPart growing = new GrowingPart(origin, number, place);
-    Optional<Place> next = growing.fill();
-    TenantDescription description = place.number == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
-    byte[] metadata = place.number == 0 ? metadata(number, MetadataFields.ALL) : new byte[0];
-    try (TenantChunk part = new TenantChunk(origin, place.number, next.isEmpty(), description, metadata, growing.secrets,
-        growing.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
-        next.isEmpty() ? PartLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
-        growing.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
-      return new Result<>(new Part(store.tenantChunks().encrypt(part, taker), next.map(Place::toString).orElse(""),
-          growing.begun, growing.versions, next.isEmpty() ? omissions(record, view) : List.of()),
+    Origin origin = store.tenantChunks().origin(tenant, cursor.sequence, cursor.file);
+    ChunkBuilder builder = new ChunkBuilder(origin, number, cursor);
+    Optional<Cursor> next = builder.fill();
+    TenantDescription description = cursor.number == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
+    byte[] metadata = cursor.number == 0 ? metadata(number, MetadataFields.ALL) : new byte[0];
+    try (TenantChunk chunk = new TenantChunk(origin, cursor.number, next.isEmpty(), description, metadata, builder.secrets,
+        builder.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
+        next.isEmpty() ? ScopeLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
+        builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
+      return new Result<>(new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
+          builder.secretCount, builder.versions, next.isEmpty() ? omissions(record, view) : List.of()),
           view.position());
     }
   }
@@ -116,9 +116,9 @@ public final class TenantExport {
         MountTable.decode(metadata(tenant.number(), MountTable.NAME)));
   }
 
-  private Place first(Call call) throws Exception {
+  private Cursor first(Call call) throws Exception {
     reader.confirm(call.deadline());
-    return new Place(Crypto.random(Origin.FILE), 0, store.state().sequence(), Stage.SECRETS, 0, "");
+    return new Cursor(Crypto.random(Origin.FILE), 0, store.state().sequence(), Stage.SECRETS, 0, "");
   }
 
   private byte[] metadata(int tenant, String name) {
@@ -150,25 +150,25 @@ public final class TenantExport {
    * @param version the last exported version of that secret, 0 for none; for the history, the last exported entry
    * @param name the SPIKE path or policy reached; empty for none
    */
-  private record Place(byte[] file, long number, long sequence, Stage stage, long version, String name) {
+  private record Cursor(byte[] file, long number, long sequence, Stage stage, long version, String name) {
 
     private static final Pattern TEXT = Pattern
         .compile(
             "([0-9a-f]{32})\\.([0-9]{1,18})\\.([1-9][0-9]{0,17})\\.(SECRETS|POLICIES|HISTORY)\\.([0-9]{1,18})\\.(.*)",
             Pattern.DOTALL);
 
-    static Place parse(String text) throws Failure {
+    static Cursor parse(String text) throws Failure {
       Matcher parts = TEXT.matcher(text);
       if (!parts.matches()) {
         throw Failure.badRequest("after must be the 'next' value from a previous response");
       }
-      Place place = new Place(HexFormat.of().parseHex(parts.group(1)), Long.parseLong(parts.group(2)),
+      Cursor cursor = new Cursor(HexFormat.of().parseHex(parts.group(1)), Long.parseLong(parts.group(2)),
           Long.parseLong(parts.group(3)), Stage.valueOf(parts.group(4)), Long.parseLong(parts.group(5)),
           parts.group(6));
-      if (place.stage == Stage.HISTORY && place.version >= place.sequence) {
+      if (cursor.stage == Stage.HISTORY && cursor.version >= cursor.sequence) {
         throw Failure.badRequest("after must be the 'next' value from a previous response");
       }
-      return place;
+      return cursor;
     }
 
     @Override
@@ -178,40 +178,40 @@ public final class TenantExport {
   }
 
   /** Builds one chunk; not thread-safe. */
-  private final class GrowingPart {
+  private final class ChunkBuilder {
 
     private final Origin origin;
     private final String root;
     private final int tenant;
-    private final Place place;
+    private final Cursor cursor;
     private final Past past;
     private final List<MovedSecret> secrets = new ArrayList<>();
     private final List<MovedPolicy> policies = new ArrayList<>();
     private byte[] history = {};
-    private long begun;
+    private long secretCount;
     private long versions;
     private long bytes;
 
-    GrowingPart(Origin origin, int tenant, Place place) {
+    ChunkBuilder(Origin origin, int tenant, Cursor cursor) {
       this.origin = origin;
       this.root = "tenants/" + origin.tenant() + "/";
       this.tenant = tenant;
-      this.place = place;
-      this.past = store.history().asOf(place.sequence);
+      this.cursor = cursor;
+      this.past = store.history().asOf(cursor.sequence);
     }
 
     /** Fills the chunk and returns the next cursor; empty if nothing is left. */
-    Optional<Place> fill() {
-      if (place.stage == Stage.HISTORY) {
-        AuditHistory page = prover.history(tenant, origin.checkpoint(), place.sequence, place.version + 1,
+    Optional<Cursor> fill() {
+      if (cursor.stage == Stage.HISTORY) {
+        AuditHistory page = prover.history(tenant, origin.checkpoint(), cursor.sequence, cursor.version + 1,
             MAX_ENTRIES);
-        history = written.apply(page);
-        return page.last() == place.sequence ? Optional.empty() : at(Stage.HISTORY, page.last(), "");
+        history = historyEncoder.apply(page);
+        return page.last() == cursor.sequence ? Optional.empty() : at(Stage.HISTORY, page.last(), "");
       }
-      String last = place.name;
-      if (place.stage == Stage.SECRETS) {
-        long from = place.version;
-        for (Optional<String> next = behind(last, from); next.isPresent(); next = behind(last, from)) {
+      String last = cursor.name;
+      if (cursor.stage == Stage.SECRETS) {
+        long from = cursor.version;
+        for (Optional<String> next = nextPath(last, from); next.isPresent(); next = nextPath(last, from)) {
           last = next.get();
           from = secret(last, from);
           if (isFull()) {
@@ -234,16 +234,16 @@ public final class TenantExport {
     }
 
     /** The next secret, or the same one if it has versions left. */
-    private Optional<String> behind(String last, long version) {
+    private Optional<String> nextPath(String last, long version) {
       return past.firstPath(root, last.isEmpty() ? root : version > 0 ? last : last + "\0");
     }
 
-    private Optional<Place> at(Stage stage, long version, String name) {
-      return Optional.of(new Place(place.file, place.number + 1, place.sequence, stage, version, name));
+    private Optional<Cursor> at(Stage stage, long version, String name) {
+      return Optional.of(new Cursor(cursor.file, cursor.number + 1, cursor.sequence, stage, version, name));
     }
 
     private boolean isFull() {
-      return bytes >= FULL || versions >= MAX_VERSIONS;
+      return bytes >= MAX_CHUNK_BYTES || versions >= MAX_VERSIONS;
     }
 
     /** Adds at least one version after {@code from}. Returns the last one added if more remain, otherwise 0. */
@@ -255,7 +255,7 @@ public final class TenantExport {
       bytes += full.length() + metadata.length;
       List<MovedSecret.Version> moved = new ArrayList<>();
       secrets.add(new MovedSecret(path, secret.created(), secret.maxVersions(), metadata, moved));
-      begun += from == 0 ? 1 : 0;
+      secretCount += from == 0 ? 1 : 0;
       for (Secret.Version version : secret.versions()) {
         if (version.number() > from) {
           if (isFull()) {

@@ -20,7 +20,7 @@ import io.spike.nexus.secret.ImportedVersion;
 import io.spike.nexus.secret.SecretImport;
 import io.spike.nexus.secret.SecretPaths;
 import io.spike.nexus.tenant.OperatorClosure;
-import io.spike.nexus.tenant.PartLimits;
+import io.spike.nexus.tenant.ScopeLimits;
 import io.spike.nexus.tenant.TenantChange;
 import io.spike.nexus.tenant.TenantLifecycle;
 import io.spike.store.EventStore;
@@ -109,11 +109,11 @@ public final class TenantImport {
    * @param history a page of the tenant's history in the source cluster, empty for none; not copied
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  public record Taken(Origin origin, long number, boolean last, Count versions, Count policies, List<Loss> losses,
+  public record Imported(Origin origin, long number, boolean last, Count versions, Count policies, List<Loss> losses,
       List<String> warnings, byte[] history) {}
 
   /** How many items were imported, and how many already existed. */
-  public record Count(long carried, long there) {}
+  public record Count(long imported, long existing) {}
 
   /**
    * Imports one chunk.
@@ -121,70 +121,70 @@ public final class TenantImport {
    * @param logKey the key that must have signed it; empty for any
    * @param dryRun whether to report what would be done without changing anything
    */
-  public Result<Taken> take(Call call, byte[] encrypted, String logKey, boolean dryRun) throws Exception {
-    try (TenantChunk part = open(encrypted)) {
-      if (!logKey.isEmpty() && !logKey.equals(part.origin().logKey())) {
+  public Result<Imported> importChunk(Call call, byte[] encrypted, String logKey, boolean dryRun) throws Exception {
+    try (TenantChunk chunk = decrypt(encrypted)) {
+      if (!logKey.isEmpty() && !logKey.equals(chunk.origin().logKey())) {
         throw Failure.of(ErrorCode.ENTITY_EXISTS,
-            "the export chunk is signed by a different log key than expected: " + part.origin().logKey());
+            "the export chunk is signed by a different log key than expected: " + chunk.origin().logKey());
       }
       reader.confirm(call.deadline());
-      String name = part.origin().tenant();
-      if (!call.permissions().allow(Operation.SECRET_IMPORT, TenantRestore.example("tenants/" + name + "/"),
+      String name = chunk.origin().tenant();
+      if (!call.permissions().allows(Operation.SECRET_IMPORT, TenantRestore.samplePath("tenants/" + name + "/"),
           store.state())) {
         call.permissions().deny("the tenant is closed to operators, and there is no grant");
       }
-      Taking taking = new Taking(call, part, dryRun);
-      taking.run();
-      return new Result<>(new Taken(part.origin(), part.number(), part.last(), taking.versionCount.count(),
-          taking.policyCount.count(), taking.losses, taking.warnings, part.history()), taking.position());
+      ChunkImport chunkImport = new ChunkImport(call, chunk, dryRun);
+      chunkImport.run();
+      return new Result<>(new Imported(chunk.origin(), chunk.number(), chunk.last(), chunkImport.versionCount.count(),
+          chunkImport.policyCount.count(), chunkImport.losses, chunkImport.warnings, chunk.history()), chunkImport.position());
     }
   }
 
-  private TenantChunk open(byte[] encrypted) throws Failure {
+  private TenantChunk decrypt(byte[] encrypted) throws Failure {
     try {
-      TenantChunk part = store.tenantChunks().decrypt(encrypted);
-      if (!TenantPath.NAME.matcher(part.origin().tenant()).matches()) {
-        part.close();
+      TenantChunk chunk = store.tenantChunks().decrypt(encrypted);
+      if (!TenantPath.NAME.matcher(chunk.origin().tenant()).matches()) {
+        chunk.close();
         throw Failure.badRequest("the export chunk has an invalid tenant name");
       }
-      return part;
+      return chunk;
     } catch (DecryptionException e) {
       throw Failure.badRequest("the export chunk is corrupt or was encrypted for another cluster: " + e.getMessage());
     }
   }
 
-  private static final class Counting {
-    private long carried;
-    private long there;
+  private static final class Counter {
+    private long imported;
+    private long existing;
 
     void add(boolean isNew) {
-      carried += isNew ? 1 : 0;
-      there += isNew ? 0 : 1;
+      imported += isNew ? 1 : 0;
+      existing += isNew ? 0 : 1;
     }
 
     Count count() {
-      return new Count(carried, there);
+      return new Count(imported, existing);
     }
   }
 
   /** Imports one chunk; not thread-safe. */
-  private final class Taking {
+  private final class ChunkImport {
 
     private final Call call;
-    private final TenantChunk part;
+    private final TenantChunk chunk;
     private final boolean dryRun;
     private final String root;
-    private final Counting versionCount = new Counting();
-    private final Counting policyCount = new Counting();
+    private final Counter versionCount = new Counter();
+    private final Counter policyCount = new Counter();
     private final List<Loss> losses = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private LogPosition reached = store.state().position();
 
-    Taking(Call call, TenantChunk part, boolean dryRun) {
+    ChunkImport(Call call, TenantChunk chunk, boolean dryRun) {
       this.call = call;
-      this.part = part;
+      this.chunk = chunk;
       this.dryRun = dryRun;
-      this.root = "tenants/" + part.origin().tenant() + "/";
+      this.root = "tenants/" + chunk.origin().tenant() + "/";
     }
 
     LogPosition position() {
@@ -192,25 +192,25 @@ public final class TenantImport {
     }
 
     void run() throws Exception {
-      String name = part.origin().tenant();
+      String name = chunk.origin().tenant();
       Optional<Integer> known = store.tenants().number(name);
       if (known.isEmpty() && !dryRun) {
-        reached = tenants.create(call, name, new TenantChange(TenantSettings.NONE, part.description().tenantClass(),
-            part.description().labels())).position();
+        reached = tenants.create(call, name, new TenantChange(TenantSettings.NONE, chunk.description().tenantClass(),
+            chunk.description().labels())).position();
         known = store.tenants().number(name);
       }
       Tenant record = known.map(store.state().tenants()::get).orElse(null);
       if (record != null) {
         TenantClosedException.requireKeys(record.state());
       }
-      metadata(known, MetadataFields.ALL, part.metadata(), "tenant-wide secret settings");
-      for (MovedSecret secret : part.secrets()) {
+      metadata(known, MetadataFields.ALL, chunk.metadata(), "tenant-wide secret settings");
+      for (MovedSecret secret : chunk.secrets()) {
         secret(known, secret);
       }
-      for (MovedPolicy policy : part.policies()) {
+      for (MovedPolicy policy : chunk.policies()) {
         policy(known, policy);
       }
-      if (part.controls().keyHeld() && (record == null || !record.isHeld())) {
+      if (chunk.controls().keyHeld() && (record == null || !record.isHeld())) {
         losses.add(ExportOmissions.HELD_KEY);
       }
       if (record != null) {
@@ -264,8 +264,8 @@ public final class TenantImport {
       if (sequence == 0) {
         return store.secrets().find(tenant, path).isPresent() && !SecretAttributes.NONE.hasConsumerOf(imported);
       }
-      SecretAttributes here = MetadataFields.decode(store.metadata().text(sequence)).attributes();
-      return !here.hasConsumerOf(imported);
+      SecretAttributes local = MetadataFields.decode(store.metadata().text(sequence)).attributes();
+      return !local.hasConsumerOf(imported);
     }
 
     private boolean version(Optional<Integer> tenant, MovedSecret secret, String full, MovedSecret.Version version)
@@ -274,19 +274,19 @@ public final class TenantImport {
       if (json.length > Limits.MAX_VALUE_BYTES || !isValues.test(json)) {
         throw Failure.badRequest("the secret's values are malformed or exceed the size limit");
       }
-      Origin origin = part.origin();
-      ImportedVersion wanted = new ImportedVersion(TenantPath.parse(full), version.number(), json,
+      Origin origin = chunk.origin();
+      ImportedVersion imported = new ImportedVersion(TenantPath.parse(full), version.number(), json,
           Clocks.instant(version.created()), Clocks.instant(secret.created()), secret.maxVersions(), version.state(),
           "entry " + new LogPosition(origin.position().clusterEpoch(), version.sequence()) + " of the log "
               + origin.logKey().substring(0, origin.logKey().indexOf('+'))
               + (version.author().isEmpty() ? "" : ", by " + version.author()));
       if (dryRun || tenant.isEmpty()) {
-        return tenant.isEmpty() || !versions.isThere(tenant.get(), wanted);
+        return tenant.isEmpty() || !versions.isThere(tenant.get(), imported);
       }
       try {
-        Result<Boolean> taken = versions.take(call, step(full + "/" + version.number()), tenant.get(), wanted);
-        reached = taken.position();
-        return taken.value();
+        Result<Boolean> result = versions.take(call, step(full + "/" + version.number()), tenant.get(), imported);
+        reached = result.position();
+        return result.value();
       } catch (RefusedException e) {
         if (e.refusal() instanceof Refusal.VersionConflict(long highest)) {
           throw Failure.of(ErrorCode.ENTITY_EXISTS,
@@ -324,21 +324,21 @@ public final class TenantImport {
     }
 
     private void policy(Optional<Integer> tenant, MovedPolicy policy) throws Exception {
-      Optional<ActivePolicy> here = tenant.flatMap(number -> store.policies().of(number).policy(policy.name()));
+      Optional<ActivePolicy> local = tenant.flatMap(number -> store.policies().of(number).policy(policy.name()));
       PolicyDraft draft = new PolicyDraft(policy.name(), policy.text().spiffeIdPattern(), policy.text().pathPattern(),
           policy.text().permissions().stream().map(Permission::word).toList());
-      String fault = tenant.filter(number -> OperatorClosure.isClosed(store.state(), number)).isPresent()
+      String error = tenant.filter(number -> OperatorClosure.isClosed(store.state(), number)).isPresent()
           ? OperatorClosure.NO_POLICIES
-          : draft.fault();
-      if (here.isPresent() && here.get().text().equals(policy.text())) {
+          : draft.validationError();
+      if (local.isPresent() && local.get().text().equals(policy.text())) {
         policyCount.add(false);
-      } else if (here.isPresent() || fault != null) {
+      } else if (local.isPresent() || error != null) {
         losses.add(new Loss("policy " + policy.name(),
-            fault != null ? fault : "a different policy with this name already exists in this cluster"));
+            error != null ? error : "a different policy with this name already exists in this cluster"));
         return;
       } else {
         if (!dryRun) {
-          reached = policies.give(call, part.origin().tenant(), draft, OptionalLong.of(0));
+          reached = policies.putForTenant(call, chunk.origin().tenant(), draft, OptionalLong.of(0));
         }
         policyCount.add(true);
       }
@@ -355,92 +355,92 @@ public final class TenantImport {
 
     /** Adds the class and the labels that a tenant which existed before the import lacks. */
     private void description(Tenant record) throws Exception {
-      TenantDescription wanted = part.description();
-      if (wanted.equals(TenantDescription.NONE)) {
+      TenantDescription exported = chunk.description();
+      if (exported.equals(TenantDescription.NONE)) {
         return;
       }
-      TenantDescription here = store.tenants().describe(record);
-      String tenantClass = here.tenantClass().isEmpty() ? wanted.tenantClass() : here.tenantClass();
-      if (!wanted.tenantClass().isEmpty() && !wanted.tenantClass().equals(tenantClass)) {
-        losses.add(conflict("class", tenantClass, wanted.tenantClass()));
+      TenantDescription local = store.tenants().describe(record);
+      String tenantClass = local.tenantClass().isEmpty() ? exported.tenantClass() : local.tenantClass();
+      if (!exported.tenantClass().isEmpty() && !exported.tenantClass().equals(tenantClass)) {
+        losses.add(conflict("class", tenantClass, exported.tenantClass()));
       }
-      Map<String, String> labels = new TreeMap<>(here.labels());
-      wanted.labels().forEach((name, value) -> {
+      Map<String, String> labels = new TreeMap<>(local.labels());
+      exported.labels().forEach((name, value) -> {
         String kept = labels.putIfAbsent(name, value);
         if (kept != null && !kept.equals(value)) {
           losses.add(conflict("label " + name, kept, value));
         }
       });
-      if (!dryRun && !here.equals(new TenantDescription(tenantClass, labels))) {
+      if (!dryRun && !local.equals(new TenantDescription(tenantClass, labels))) {
         reached = tenants
-            .change(call, part.origin().tenant(), new TenantChange(TenantSettings.NONE, tenantClass, labels))
+            .change(call, chunk.origin().tenant(), new TenantChange(TenantSettings.NONE, tenantClass, labels))
             .position();
       }
     }
 
     private void retention(Tenant record) throws Exception {
       int tenant = record.number();
-      MovedControls wanted = part.controls();
-      RetentionHead here = store.log().retention(tenant);
-      if ((wanted.accessDays() == 0 && wanted.denialDays() == 0)
-          || (here.accessDays() == wanted.accessDays() && here.denialDays() == wanted.denialDays())) {
+      MovedControls exported = chunk.controls();
+      RetentionHead local = store.log().retention(tenant);
+      if ((exported.accessDays() == 0 && exported.denialDays() == 0)
+          || (local.accessDays() == exported.accessDays() && local.denialDays() == exported.denialDays())) {
         return;
       }
-      if (here.last() != 0) {
-        losses.add(conflict("audit retention in days (access records/denials)", here.accessDays() + "/" + here.denialDays(),
-            wanted.accessDays() + "/" + wanted.denialDays()));
-      } else if (wouldExpireRecords(record, wanted)) {
+      if (local.last() != 0) {
+        losses.add(conflict("audit retention in days (access records/denials)", local.accessDays() + "/" + local.denialDays(),
+            exported.accessDays() + "/" + exported.denialDays()));
+      } else if (wouldExpireRecords(record, exported)) {
         losses.add(
             new Loss("audit retention",
                 "it would remove older audit records of the tenant in this cluster; to apply it, run 'spike "
                     + "audit retention'"));
       } else if (!dryRun) {
-        reached = writer.write(call, step("retention"), tenant, List.of(Mutation.of(part.origin().tenant(),
-            new AuditEvent.RetentionChanged(wanted.accessDays(), wanted.denialDays())))).position();
+        reached = writer.write(call, step("retention"), tenant, List.of(Mutation.of(chunk.origin().tenant(),
+            new AuditEvent.RetentionChanged(exported.accessDays(), exported.denialDays())))).position();
       }
     }
 
-    private boolean wouldExpireRecords(Tenant record, MovedControls wanted) {
+    private boolean wouldExpireRecords(Tenant record, MovedControls exported) {
       long now = Math.max(store.state().logTime(), Clocks.nanos(InstantSource.system()));
       long age = Duration.ofNanos(now - record.created()).toDays();
-      return LongStream.of(wanted.accessDays(), wanted.denialDays()).anyMatch(days -> days > 0 && days <= age);
+      return LongStream.of(exported.accessDays(), exported.denialDays()).anyMatch(days -> days > 0 && days <= age);
     }
 
-    private static Loss conflict(String what, Object here, Object exported) {
-      return new Loss(what, "the file has " + exported + ", but the existing value " + here + " is kept");
+    private static Loss conflict(String what, Object local, Object exported) {
+      return new Loss(what, "the file has " + exported + ", but the existing value " + local + " is kept");
     }
 
     /** Existing settings are kept. */
     private void settings(int tenant) throws Exception {
       Tenant record = store.state().tenants().get(tenant);
-      TenantSettings missing = missing(record == null ? part.settings() : record.settings(), part.settings(), "");
+      TenantSettings missing = missing(record == null ? chunk.settings() : record.settings(), chunk.settings(), "");
       if (!dryRun && !missing.values().isEmpty()) {
-        reached = writer.write(call, step("settings"), SYSTEM, List.of(Mutation.of(part.origin().tenant(),
+        reached = writer.write(call, step("settings"), SYSTEM, List.of(Mutation.of(chunk.origin().tenant(),
             new TenantEvent.TenantChanged(tenant, missing)))).position();
       }
     }
 
     /** Likewise for the tenant's scopes. */
     private void scopes(Optional<Integer> tenant) throws Exception {
-      if (part.scopes().isEmpty()) {
+      if (chunk.scopes().isEmpty()) {
         return;
       }
-      Map<String, TenantSettings> here = PartLimits.limited(tenant.map(store.scopes()::of).orElse(List.of()));
-      for (Map.Entry<String, TenantSettings> scope : part.scopes().entrySet()) {
+      Map<String, TenantSettings> local = ScopeLimits.limited(tenant.map(store.scopes()::of).orElse(List.of()));
+      for (Map.Entry<String, TenantSettings> scope : chunk.scopes().entrySet()) {
         String folder = scope.getKey();
-        TenantSettings old = here.getOrDefault(folder, TenantSettings.NONE);
+        TenantSettings old = local.getOrDefault(folder, TenantSettings.NONE);
         TenantSettings missing = missing(old, scope.getValue(), " of scope " + folder);
         if (missing.values().isEmpty()) {
           continue;
         }
-        String fault = ("/" + folder + "/").contains("//") || SecretPaths.fault(root + folder + "/-") != null
+        String error = ("/" + folder + "/").contains("//") || SecretPaths.fault(root + folder + "/-") != null
             ? "it is not a valid secret path prefix"
-            : old.values().isEmpty() ? PartLimits.full(here.keySet(), "") : null;
-        if (fault != null) {
-          losses.add(new Loss("limits of scope " + folder, fault));
+            : old.values().isEmpty() ? ScopeLimits.capacityError(local.keySet(), "") : null;
+        if (error != null) {
+          losses.add(new Loss("limits of scope " + folder, error));
           continue;
         }
-        here.put(folder, missing);
+        local.put(folder, missing);
         if (tenant.isPresent() && !dryRun) {
           reached = writer.write(call, step("scope/" + folder), tenant.get(), List.of(Mutation.of(folder,
               new ScopeEvent.ScopeLimited(ScopeEvent.ScopeLimited.AT_PATH, missing)))).position();
@@ -449,18 +449,18 @@ public final class TenantImport {
     }
 
     /** The wanted settings that are unset here; those with another value are reported. */
-    private TenantSettings missing(TenantSettings here, TenantSettings wanted, String owner) {
+    private TenantSettings missing(TenantSettings local, TenantSettings exported, String owner) {
       Map<TenantSetting, Long> missing = new EnumMap<>(TenantSetting.class);
-      wanted.values().forEach((setting, value) -> {
+      exported.values().forEach((setting, value) -> {
         if (!ExportOmissions.isCarried(setting)) {
           // Anyone can sign a file. A grant from one would have no reason and no limit on its duration.
           losses.add(new Loss("setting " + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + owner,
               "an import cannot set it"));
-        } else if (here.get(setting) == 0) {
+        } else if (local.get(setting) == 0) {
           missing.put(setting, value);
-        } else if (here.get(setting) != value) {
+        } else if (local.get(setting) != value) {
           losses.add(conflict("setting " + setting.name().toLowerCase(Locale.ROOT).replace('_', ' ') + owner,
-              here.get(setting), value));
+              local.get(setting), value));
         }
       });
       return new TenantSettings(missing);

@@ -50,7 +50,7 @@ public final class TenantRestore {
   private static final int MAX_SCANNED = 20_000;
   private static final int MAX_CHANGES = 500;
   /** No further secret is started once this little of the call's time is left. */
-  private static final Duration REST = Duration.ofSeconds(4);
+  private static final Duration DEADLINE_MARGIN = Duration.ofSeconds(4);
 
   private final EventStore store;
   private final Reader reader;
@@ -74,113 +74,113 @@ public final class TenantRestore {
    * @param seen secrets changed after this position are left alone; empty for now
    * @param after the last path of the previous page; empty for the first page
    */
-  public record Wanted(String path, AsOf to, Optional<Position> seen, String after, boolean dryRun) {
+  public record Request(String path, AsOf to, Optional<Position> seen, String after, boolean dryRun) {
 
     private boolean isFolder() {
       return path.endsWith("/");
     }
   }
 
-  /** A page of the secrets that differ, in order. {@code next} is the cursor for the next page; empty for the last. */
-  public record Page(LogPosition to, LogPosition seen, List<Change> changes, String next) {}
+  /** A page of the secrets that differ, in order. {@code nextPath} is the cursor for the next page; empty for the last. */
+  public record Page(LogPosition to, LogPosition seen, List<Change> changes, String nextPath) {}
 
   /** Restores a page of secrets, or previews the changes. */
-  public Result<Page> restore(Call call, Wanted wanted) throws Exception {
+  public Result<Page> restore(Call call, Request request) throws Exception {
     reader.confirm(call.deadline());
     LogState view = store.state();
-    call.permissions().on(view);
-    int tenant = store.tenants().number(TenantPath.parse(example(wanted.path)).tenant()).orElseThrow(Tenants::unknown);
+    call.permissions().authorize(view);
+    int tenant = store.tenants().number(TenantPath.parse(samplePath(request.path)).tenant()).orElseThrow(Tenants::unknown);
     Tenant record = view.tenants().get(tenant);
     if (record != null) {
       TenantClosedException.requireKeys(record.state());
     }
-    Past then = reader.asOf(view, wanted.to);
-    Past seen = wanted.seen.isEmpty() ? store.history().asOf(view.sequence()) : reader.asOf(view, wanted.seen.get());
-    Restoring restoring = new Restoring(call, tenant, then, wanted.to, seen, wanted.dryRun);
+    Past target = reader.asOf(view, request.to);
+    Past seen = request.seen.isEmpty() ? store.history().asOf(view.sequence()) : reader.asOf(view, request.seen.get());
+    RestoreRun run = new RestoreRun(call, tenant, target, request.to, seen, request.dryRun);
     List<Change> changes = new ArrayList<>();
-    String last = wanted.after;
-    int looked = 0;
+    String last = request.after;
+    int scanned = 0;
     // Process at least one, so that the cursor always advances.
-    while (looked == 0 || changes.size() < MAX_CHANGES && looked < MAX_SCANNED
-        && clock.instant().isBefore(call.deadline().minus(REST))) {
-      Optional<String> next = next(view, wanted, last);
+    while (scanned == 0 || changes.size() < MAX_CHANGES && scanned < MAX_SCANNED
+        && clock.instant().isBefore(call.deadline().minus(DEADLINE_MARGIN))) {
+      Optional<String> next = nextPath(view, request, last);
       if (next.isEmpty()) {
         last = "";
         break;
       }
       last = next.get();
-      looked++;
-      restoring.secret(last).ifPresent(changes::add);
+      scanned++;
+      run.restoreSecret(last).ifPresent(changes::add);
     }
-    Await.on(store.log().await(restoring.written), call.deadline());
+    Await.on(store.log().await(run.lastSequence), call.deadline());
     long epoch = view.position().clusterEpoch();
-    return new Result<>(new Page(new LogPosition(epoch, then.sequence()), new LogPosition(epoch, seen.sequence()),
+    return new Result<>(new Page(new LogPosition(epoch, target.sequence()), new LogPosition(epoch, seen.sequence()),
         changes, last), store.state().position());
   }
 
   /** A representative secret path for authorizing a restore of {@code path}. */
-  public static String example(String path) {
+  public static String samplePath(String path) {
     return path.endsWith("/") ? path + "-" : path;
   }
 
-  private Optional<String> next(LogState view, Wanted wanted, String last) {
-    if (wanted.isFolder()) {
-      return store.secrets().firstPath(wanted.path, last.isEmpty() ? wanted.path : last + "\0", view);
+  private Optional<String> nextPath(LogState view, Request request, String last) {
+    if (request.isFolder()) {
+      return store.secrets().firstPath(request.path, last.isEmpty() ? request.path : last + "\0", view);
     }
     return last.isEmpty()
-        ? store.secrets().firstPath(wanted.path, wanted.path, view).filter(wanted.path::equals)
+        ? store.secrets().firstPath(request.path, request.path, view).filter(request.path::equals)
         : Optional.empty();
   }
 
   /** One restore request; not thread-safe. */
-  private final class Restoring {
+  private final class RestoreRun {
 
     private final Call call;
     private final int tenant;
-    private final Past then;
+    private final Past target;
     private final Past seen;
     private final boolean dryRun;
     private final String reason;
-    private final MetadataReader.Snapshot metadataThen;
-    private long written;
+    private final MetadataReader.Snapshot targetMetadata;
+    private long lastSequence;
 
-    Restoring(Call call, int tenant, Past then, AsOf to, Past seen, boolean dryRun) {
+    RestoreRun(Call call, int tenant, Past target, AsOf to, Past seen, boolean dryRun) {
       this.call = call;
       this.tenant = tenant;
-      this.then = then;
+      this.target = target;
       this.seen = seen;
       this.dryRun = dryRun;
-      this.reason = "as of " + store.state().position().clusterEpoch() + "." + then.sequence();
-      this.metadataThen = metadata.asOf(then, to);
+      this.reason = "as of " + store.state().position().clusterEpoch() + "." + target.sequence();
+      this.targetMetadata = metadata.asOf(target, to);
     }
 
     /** The change to the secret at a SPIKE path; empty if readers already see the earlier state. */
-    Optional<Change> secret(String full) throws Exception {
-      String path = TenantPath.parse(full).path();
+    Optional<Change> restoreSecret(String fullPath) throws Exception {
+      String path = TenantPath.parse(fullPath).path();
       SecretState state = metadata.latest().secret(tenant, path);
       Secret head = Objects.requireNonNull(state.stored());
-      Optional<Secret.Version> now = head.live(0).filter(version -> state.describe(version).readable());
-      Optional<Secret.Version> was = then.version(tenant, path, 0)
-          .filter(version -> metadataThen.settings(tenant, path).describe(version).readable());
-      if (now.map(Secret.Version::number).equals(was.map(Secret.Version::number))) {
+      Optional<Secret.Version> currentVersion = head.live(0).filter(version -> state.describe(version).readable());
+      Optional<Secret.Version> targetVersion = target.version(tenant, path, 0)
+          .filter(version -> targetMetadata.settings(tenant, path).describe(version).readable());
+      if (currentVersion.map(Secret.Version::number).equals(targetVersion.map(Secret.Version::number))) {
         return Optional.empty();
       }
-      if (was.isEmpty()) {
-        return Optional.of(act(full, head, now, was, delete(path, head)));
+      if (targetVersion.isEmpty()) {
+        return Optional.of(apply(fullPath, head, currentVersion, targetVersion, delete(path, head)));
       }
-      Optional<byte[]> value = store.secrets().value(was.get());
+      Optional<byte[]> value = store.secrets().value(targetVersion.get());
       try {
         if (value.isEmpty()) {
-          return Optional.of(new Change(full, number(now), number(was), Becomes.LOST, 0, whyGone(head, was.get())));
+          return Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.LOST, 0, removalReason(head, targetVersion.get())));
         }
-        if (isThere(now, value.get())) {
+        if (hasValue(currentVersion, value.get())) {
           return Optional.empty();
         }
-        SecretAttributes earlier = metadataThen.settings(tenant, path).attributes();
+        SecretAttributes earlier = targetMetadata.settings(tenant, path).attributes();
         return earlier.type() == SecretType.WORKLOAD && !earlier.hasConsumerOf(state.attributes())
-            ? Optional.of(new Change(full, number(now), number(was), Becomes.CONFLICT, 0,
+            ? Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0,
                 "its values were for a workload that it is no longer bound to"))
-            : Optional.of(act(full, head, now, was, Mutation.because(reason, path,
+            : Optional.of(apply(fullPath, head, currentVersion, targetVersion, Mutation.because(reason, path,
                 state.writeCommand(OptionalLong.of(head.current()), head.maxVersions()), value.get())));
       } finally {
         value.ifPresent(Crypto::wipe);
@@ -194,39 +194,39 @@ public final class TenantRestore {
           new SecretCommand.IfCurrent(head.current(), new SecretCommand.DeleteVersions(live)));
     }
 
-    private boolean isThere(Optional<Secret.Version> now, byte[] wanted) {
-      Optional<byte[]> value = now.flatMap(store.secrets()::value);
+    private boolean hasValue(Optional<Secret.Version> currentVersion, byte[] expected) {
+      Optional<byte[]> value = currentVersion.flatMap(store.secrets()::value);
       try {
-        return value.filter(there -> MessageDigest.isEqual(there, wanted)).isPresent();
+        return value.filter(current -> MessageDigest.isEqual(current, expected)).isPresent();
       } finally {
         value.ifPresent(Crypto::wipe);
       }
     }
 
-    private Change act(String full, Secret head, Optional<Secret.Version> now, Optional<Secret.Version> was,
+    private Change apply(String fullPath, Secret head, Optional<Secret.Version> currentVersion, Optional<Secret.Version> targetVersion,
         Mutation mutation)
         throws Exception {
-      Becomes becomes = was.isEmpty() ? Becomes.DELETE : Becomes.WRITE;
+      Becomes action = targetVersion.isEmpty() ? Becomes.DELETE : Becomes.WRITE;
       if (seen.version(tenant, mutation.path(), 0).map(Secret.Version::number).orElse(0L) != head.current()) {
-        return conflict(full, now, was);
+        return conflict(fullPath, currentVersion, targetVersion);
       }
       if (dryRun) {
-        return new Change(full, number(now), number(was), becomes, 0, "");
+        return new Change(fullPath, number(currentVersion), number(targetVersion), action, 0, "");
       }
       try {
-        Result<Long> version = writer.write(call, call.requestId() + "/" + full, tenant, List.of(mutation));
-        written = version.position().sequence();
-        return new Change(full, number(now), number(was), becomes, version.value(), "");
+        Result<Long> version = writer.write(call, call.requestId() + "/" + fullPath, tenant, List.of(mutation));
+        lastSequence = version.position().sequence();
+        return new Change(fullPath, number(currentVersion), number(targetVersion), action, version.value(), "");
       } catch (RefusedException e) {
         if (e.refusal() instanceof Refusal.VersionConflict) {
-          return conflict(full, now, was);
+          return conflict(fullPath, currentVersion, targetVersion);
         }
         throw e;
       }
     }
 
-    private static Change conflict(String full, Optional<Secret.Version> now, Optional<Secret.Version> was) {
-      return new Change(full, number(now), number(was), Becomes.CONFLICT, 0, "it was modified concurrently");
+    private static Change conflict(String fullPath, Optional<Secret.Version> currentVersion, Optional<Secret.Version> targetVersion) {
+      return new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0, "it was modified concurrently");
     }
 
     private static long number(Optional<Secret.Version> version) {
@@ -234,8 +234,8 @@ public final class TenantRestore {
     }
 
     /** Looks for the entry after the restore point that removed the value. */
-    private String whyGone(Secret head, Secret.Version version) {
-      for (long at = head.last(); at > then.sequence();) {
+    private String removalReason(Secret head, Secret.Version version) {
+      for (long at = head.last(); at > target.sequence();) {
         var entry = store.log().requireEntry(at);
         Header header = entry.header();
         if (entry.event() instanceof SecretEvent.ValuesRemoved removed

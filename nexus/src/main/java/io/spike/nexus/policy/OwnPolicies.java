@@ -21,11 +21,11 @@ final class OwnPolicies {
   /** Whether the caller, who belongs to the policy's tenant, may read and change it. */
   static boolean has(Call call, PolicyText text) {
     Optional<Scope> scope = call.principal().scope();
-    return scope.isEmpty() || !scope.get().isPart() || reach(scope.get(), text) instanceof PatternReach.Inside;
+    return scope.isEmpty() || !scope.get().isNested() || reach(scope.get(), text) instanceof PatternReach.Inside;
   }
 
   static List<ActivePolicy> of(Call call, List<ActivePolicy> all) {
-    return call.principal().scope().filter(Scope::isPart).isEmpty()
+    return call.principal().scope().filter(Scope::isNested).isEmpty()
         ? all
         : all.stream().filter(policy -> has(call, policy.text())).toList();
   }
@@ -49,7 +49,7 @@ final class OwnPolicies {
   }
 
   private static PatternReach reach(Scope scope, PolicyText text) {
-    return PatternReach.of(text.pathPattern(), text.form() == PatternForm.FULL ? scope.root() : scope.inner(),
+    return PatternReach.of(text.pathPattern(), text.form() == PatternForm.FULL ? scope.root() : scope.prefixInTenant(),
         text.form());
   }
 

@@ -53,7 +53,7 @@ public final class Policies {
   /**
    * Creates a policy or replaces its text.
    *
-   * @param draft without a {@linkplain PolicyDraft#fault fault}
+   * @param draft without a {@linkplain PolicyDraft#validationError fault}
    * @param cas the version that must be current, 0 for none at all
    */
   public LogPosition put(Call call, PolicyDraft draft, OptionalLong cas) throws Exception {
@@ -72,10 +72,10 @@ public final class Policies {
    * Rejected if the tenant is closed to operators.
    *
    * @param tenant the name of an existing tenant
-   * @param draft without a {@linkplain PolicyDraft#fault fault}
+   * @param draft without a {@linkplain PolicyDraft#validationError fault}
    * @param cas the version that must be current, 0 for none at all
    */
-  public LogPosition give(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
+  public LogPosition putForTenant(Call call, String tenant, PolicyDraft draft, OptionalLong cas) throws Exception {
     int number = tenants.existing(call, tenant);
     PolicyText text = draft.text(tenant);
     awaitSupport(call, text);
@@ -83,7 +83,7 @@ public final class Policies {
         List.of(Mutation.of(draft.name(),
             new PolicyCommand.WritePolicy(cas), text.encode())),
         view -> {
-          Caller caller = call.permissions().on(view);
+          Caller caller = call.permissions().authorize(view);
           if (OperatorClosure.isClosed(view, number)) {
             throw Failure.badRequest(OperatorClosure.NO_POLICIES);
           }
@@ -106,10 +106,10 @@ public final class Policies {
   /** @param foreign the failure if a policy of that name exists but is not the caller's */
   private LogPosition write(Call call, int tenant, Mutation mutation, Failure foreign) throws Exception {
     Outcome.Accepted written = writer.write(call, call.requestId(), List.of(mutation), view -> {
-      Caller caller = call.permissions().on(view);
+      Caller caller = call.permissions().authorize(view);
       // The log rejects proposals authorized before the latest policy change, so this check cannot go stale.
-      Optional<ActivePolicy> there = store.policies().of(tenant).policy(mutation.path());
-      if (there.isPresent() && !OwnPolicies.has(call, there.get().text())) {
+      Optional<ActivePolicy> existing = store.policies().of(tenant).policy(mutation.path());
+      if (existing.isPresent() && !OwnPolicies.has(call, existing.get().text())) {
         throw foreign;
       }
       return new Writer.Authorized(tenant, caller);
@@ -162,8 +162,8 @@ public final class Policies {
               ? "no policy with this name has ever existed"
               : "entry " + from + " of the log is not a change to this policy"));
       List<Change> changes = page.changes().stream()
-          .filter(change -> call.principal().scope().filter(Scope::isPart).isEmpty()
-              || find(view, tenant, name, change.version()).filter(was -> OwnPolicies.has(call, was.text()))
+          .filter(change -> call.principal().scope().filter(Scope::isNested).isEmpty()
+              || find(view, tenant, name, change.version()).filter(previous -> OwnPolicies.has(call, previous.text()))
                   .isPresent())
           .map(this::withActor).toList();
       return new History(changes, page.next());

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 public final class PolicyChecks {
 
   /** The maximum path matches per request, so that it stays short with many policies and secrets. */
-  private static final int MAX_LOOKED_AT = 2_000_000;
+  private static final int MAX_SCANNED = 2_000_000;
 
   private final EventStore store;
   private final Tenants tenants;
@@ -56,15 +56,15 @@ public final class PolicyChecks {
    */
   public record Explained(AuthorizationDecision decision, Explanation explanation) {}
 
-  /** Explains an access by {@code who}; {@code path} must be in the caller's scope. */
-  public Result<Explained> explain(Call call, SpiffeId who, String path, Permission wanted) throws Exception {
+  /** Explains an access by {@code caller}; {@code path} must be in the caller's scope. */
+  public Result<Explained> explain(Call call, SpiffeId caller, String path, Permission permission) throws Exception {
     call.permissions().requireWithin(path);
     return reader.read(call, view -> {
-      Explanation explanation = within(call, view.explain(who.toString(), path, wanted));
-      Principal principal = authorizer.principal(who);
-      AuthorizationDecision decision = authorizer.authorize(principal, path, wanted,
+      Explanation explanation = within(call, view.explain(caller.toString(), path, permission));
+      Principal principal = authorizer.principal(caller);
+      AuthorizationDecision decision = authorizer.authorize(principal, path, permission,
           (_, _, _) -> explanation.allowing());
-      return new Explained(WorkloadBinding.narrow(decision, principal, bindings.of(view, path, wanted)), explanation);
+      return new Explained(WorkloadBinding.narrow(decision, principal, bindings.of(view, path, permission)), explanation);
     });
   }
 
@@ -104,17 +104,17 @@ public final class PolicyChecks {
   }
 
   private Findings lint(Call call, String tenant, List<PolicyDraft> drafts, LogState view) throws Failure {
-    PolicySet inForce = PolicySet.of(tenant, OwnPolicies.of(call, store.policies().of(tenants.known(tenant)).all()));
-    TreeMap<String, ActivePolicy> asked = new TreeMap<>();
+    PolicySet active = PolicySet.of(tenant, OwnPolicies.of(call, store.policies().of(tenants.known(tenant)).all()));
+    TreeMap<String, ActivePolicy> proposed = new TreeMap<>();
     for (PolicyDraft draft : drafts) {
-      asked.put(draft.name(), new ActivePolicy(draft.name(), 1, view.sequence(), view.logTime(), view.logTime(),
+      proposed.put(draft.name(), new ActivePolicy(draft.name(), 1, view.sequence(), view.logTime(), view.logTime(),
           draft.text(tenant)));
     }
-    Collection<ActivePolicy> these = asked.isEmpty() ? inForce.all() : asked.values();
+    Collection<ActivePolicy> linted = proposed.isEmpty() ? active.all() : proposed.values();
     Use use = new Use(tenant.isEmpty() ? "" : "tenants/" + tenant + "/");
-    List<PolicyLint.Finding> findings = new ArrayList<>(PolicyLint.of(these, inForce.with(asked.values()), use));
-    if (asked.isEmpty() && OperatorClosure.isClosed(view, tenants.known(tenant))) {
-      these.stream().filter(policy -> OperatorClosure.isByOperator(store, policy))
+    List<PolicyLint.Finding> findings = new ArrayList<>(PolicyLint.of(linted, active.with(proposed.values()), use));
+    if (proposed.isEmpty() && OperatorClosure.isClosed(view, tenants.known(tenant))) {
+      linted.stream().filter(policy -> OperatorClosure.isByOperator(store, policy))
           .forEach(policy -> findings.add(new PolicyLint.Finding(policy.name(), PolicyLint.Rule.OPERATOR_WRITTEN,
               "an operator wrote this policy, and it grants access although the tenant is closed to "
                   + "operators; the tenant's pilot should delete it, and recreate it if it is needed")));
@@ -125,7 +125,7 @@ public final class PolicyChecks {
   /** Whether a policy matches any secret within its reach, or an operation. */
   private final class Use implements Predicate<ActivePolicy> {
     private final String root;
-    private int lookedAt;
+    private int scanned;
     private long unchecked;
 
     private Use(String root) {
@@ -140,8 +140,8 @@ public final class PolicyChecks {
       int outer = policy.text().form() == PatternForm.FULL ? 0 : root.length();
       String prefix = root.substring(0, outer) + policy.pathPrefix();
       boolean stopped = store.secrets().anyPath(prefix.startsWith(root) ? prefix : root,
-          path -> ++lookedAt > MAX_LOOKED_AT || policy.matchesPath(path.substring(outer)));
-      unchecked += lookedAt > MAX_LOOKED_AT ? 1 : 0;
+          path -> ++scanned > MAX_SCANNED || policy.matchesPath(path.substring(outer)));
+      unchecked += scanned > MAX_SCANNED ? 1 : 0;
       return stopped;
     }
   }

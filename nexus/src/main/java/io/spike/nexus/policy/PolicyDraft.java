@@ -26,22 +26,22 @@ public record PolicyDraft(String name, String spiffeIdPattern, String pathPatter
    *
    * @return null if valid; otherwise a message with the field's SPIKE name and the limit
    */
-  public @Nullable String fault() {
+  public @Nullable String validationError() {
     return Stream.<Check>of(() -> Validation.policyName(name), () -> Validation.spiffeIdPattern(spiffeIdPattern),
-        () -> Validation.pathPattern(pathPattern), this::permissionFault,
+        () -> Validation.pathPattern(pathPattern), this::permissionError,
         () -> PolicyPattern.fault("spiffeidPattern", spiffeIdPattern, Limits.MAX_ID_PATTERN_BYTES),
         () -> SpiffeIdPatterns.fault(spiffeIdPattern),
         () -> PolicyPattern.fault("pathPattern", pathPattern, Limits.MAX_PATH_PATTERN_BYTES),
         () -> ReservedPaths.fault(spiffeIdPattern, pathPattern))
-        .flatMap(check -> Optional.ofNullable(check.fault()).stream()).findFirst().orElse(null);
+        .flatMap(check -> Optional.ofNullable(check.validationError()).stream()).findFirst().orElse(null);
   }
 
   private interface Check {
     @Nullable
-    String fault();
+    String validationError();
   }
 
-  private @Nullable String permissionFault() {
+  private @Nullable String permissionError() {
     if (permissions.isEmpty()) {
       return "permissions must include at least one of " + PERMISSIONS;
     }

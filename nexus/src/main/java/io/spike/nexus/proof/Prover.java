@@ -44,9 +44,9 @@ public final class Prover {
    * Bytes of entries per history page. With one more entry's access records (256 KiB), base64-encoded twice, it still
    * fits in a request.
    */
-  private static final int FULL = 384 * 1024;
+  private static final int MAX_PAGE_BYTES = 384 * 1024;
   /** The overhead per entry: salts, and hashes of the subtrees up to the next entry. */
-  private static final int AROUND = 1000;
+  private static final int ENTRY_OVERHEAD = 1000;
 
   private final EventStore store;
 
@@ -182,7 +182,7 @@ public final class Prover {
     SortedSet<Long> leaves = new TreeSet<>();
     long bytes = 0;
     long next = first;
-    while (next <= size && next - first < max && bytes < FULL) {
+    while (next <= size && next - first < max && bytes < MAX_PAGE_BYTES) {
       Entry entry = EntryCodec.decode(stored(next));
       if (OwnEntries.isOf(tenant, entry)) {
         entries.add(entry(entry, true));
@@ -197,8 +197,8 @@ public final class Prover {
   }
 
   private static long size(AuditSpan.Entry entry) {
-    return AROUND + entry.entry().length + entry.parts().stream().mapToLong(part -> part.content().length).sum()
-        + entry.answers().stream().mapToLong(answer -> answer.length + 4).sum();
+    return ENTRY_OVERHEAD + entry.entry().length + entry.parts().stream().mapToLong(part -> part.content().length).sum()
+        + entry.answers().stream().mapToLong(record -> record.length + 4).sum();
   }
 
   private byte[] stored(long sequence) {

@@ -62,7 +62,7 @@ public final class KeyRotations {
   public Result<RootKey> rotateRootKey(Call call, boolean dropsOldRecovery) throws Exception {
     reader.confirm(call.deadline());
     LogState before = store.state();
-    Caller caller = call.permissions().on(before);
+    Caller caller = call.permissions().authorize(before);
     if (!isDone(call, caller, dropsOldRecovery)) {
       try {
         rotateRoot(call, caller, dropsOldRecovery, before.initialized());

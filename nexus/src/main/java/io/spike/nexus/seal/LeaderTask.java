@@ -35,21 +35,21 @@ public final class LeaderTask implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderTask.class);
   private static final Duration TICK = Duration.ofMillis(200);
-  private static final Duration ASK_PEERS = Duration.ofMillis(500);
-  private static final Duration TRANSFER = Duration.ofSeconds(3);
-  private static final Duration RECORD = Duration.ofSeconds(5);
-  private static final Duration HAND_OUT_AGAIN = Duration.ofSeconds(1);
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration DISTRIBUTION_RETRY = Duration.ofSeconds(1);
 
   private final EventStore store;
   private final RaftNode raft;
   private final KeeperClient keepers;
   private final RootRotations rotations;
   private final TenantRotations tenantRotations;
-  private final Duration again;
+  private final Duration resendInterval;
   private final Caller self;
   private final RunningTask running;
-  private @Nullable CaredFor caredFor;
-  private volatile @Nullable ShardReconciler care;
+  private @Nullable ReconcilerKey reconcilerKey;
+  private volatile @Nullable ShardReconciler reconciler;
 
   /**
    * The state that a reconciler is bound to.
@@ -58,11 +58,11 @@ public final class LeaderTask implements AutoCloseable {
    * @param rotating whether a second root key is also valid
    * @param distributed whether all Keepers have held their shard of the current share set
    */
-  private record CaredFor(int rootEpoch, boolean rotating, boolean distributed) {
+  private record ReconcilerKey(int rootEpoch, boolean rotating, boolean distributed) {
 
-    static CaredFor of(Cluster cluster) {
+    static ReconcilerKey of(Cluster cluster) {
       Rotation rotation = cluster.rotation();
-      return new CaredFor(cluster.rootEpoch(), rotation != null,
+      return new ReconcilerKey(cluster.rootEpoch(), rotation != null,
           rotation == null ? cluster.distributed() : rotation.distributed());
     }
   }
@@ -71,41 +71,41 @@ public final class LeaderTask implements AutoCloseable {
    * Starts immediately.
    *
    * @param keepers still owned by the caller
-   * @param again how often every Keeper is sent its shard unconditionally
+   * @param resendInterval how often every Keeper is sent its shard unconditionally
    * @param self this node's SPIFFE ID
    */
   public LeaderTask(EventStore store, RaftNode raft, KeeperClient keepers, RootRotations rotations,
-      TenantRotations tenantRotations, Duration again, String self) {
+      TenantRotations tenantRotations, Duration resendInterval, String self) {
     this.store = store;
     this.raft = raft;
     this.keepers = keepers;
     this.rotations = rotations;
     this.tenantRotations = tenantRotations;
-    this.again = again;
+    this.resendInterval = resendInterval;
     this.self = new Caller(self, "all Keepers gave their shard back", "");
-    this.running = PeriodicTask.of("leader-task", TICK, this::look).afterFailure(HAND_OUT_AGAIN).start();
+    this.running = PeriodicTask.of("leader-task", TICK, this::tick).afterFailure(DISTRIBUTION_RETRY).start();
   }
 
   /** The Keepers' state as this node's reconciler sees it; empty while it is not reconciling. Never blocks. */
   public Optional<List<KeeperReport>> keepers() {
-    return Optional.ofNullable(care).map(ShardReconciler::status);
+    return Optional.ofNullable(reconciler).map(ShardReconciler::status);
   }
 
   /** Describes the Keepers that returned an invalid shard to this node; empty for none. Never blocks. */
   public Optional<String> wrongShards() {
-    return Optional.ofNullable(care).map(ShardReconciler::wrongShards).filter(told -> !told.isEmpty())
-        .map(told -> String.join("; ", told));
+    return Optional.ofNullable(reconciler).map(ShardReconciler::wrongShards).filter(reports -> !reports.isEmpty())
+        .map(reports -> String.join("; ", reports));
   }
 
-  private Duration look() throws InterruptedException {
+  private Duration tick() throws InterruptedException {
     RaftStatus status = raft.status();
     Cluster cluster = store.state().cluster();
     if (status.role() != Role.LEADER || !status.ready() || cluster == null) {
-      retire();
+      stopReconciler();
       return TICK;
     }
     if (!store.unsealing().isUnsealed()) {
-      retire();
+      stopReconciler();
       // After an operator's seal no node is better off, and a restore would start over with each new leader.
       if (!cluster.sealed()) {
         transferLeadership(status);
@@ -115,43 +115,43 @@ public final class LeaderTask implements AutoCloseable {
     if (rotations.reshares(cluster)) {
       return TICK;
     }
-    ShardReconciler now = careFor(cluster);
+    ShardReconciler now = reconcilerFor(cluster);
     if (cluster.distributed()) {
       tenantRotations.step();
     }
-    if (CaredFor.of(cluster).distributed()) {
+    if (ReconcilerKey.of(cluster).distributed()) {
       now.start();
       rotations.step(cluster);
       return TICK;
     }
     // Push even correct shards: a Keeper that got its shard from Nexus rejects a forced bootstrap.
     if (!now.distribute()) {
-      return HAND_OUT_AGAIN;
+      return DISTRIBUTION_RETRY;
     }
     recordDistributed(cluster.rootEpoch());
     return TICK;
   }
 
   /** Each share set needs its own reconciler. */
-  private ShardReconciler careFor(Cluster cluster) throws InterruptedException {
-    CaredFor now = CaredFor.of(cluster);
-    CaredFor before = caredFor;
-    ShardReconciler current = care;
+  private ShardReconciler reconcilerFor(Cluster cluster) throws InterruptedException {
+    ReconcilerKey now = ReconcilerKey.of(cluster);
+    ReconcilerKey before = reconcilerKey;
+    ShardReconciler current = reconciler;
     if (current != null && now.equals(before)) {
       return current;
     }
-    retire();
+    stopReconciler();
     Rotation rotation = cluster.rotation();
     ShardReconciler.Distribution newest = distribution(cluster, cluster.root());
     // A cluster restored from a backup may have different Keepers than the old share set was made for.
     ShardReconciler fresh = rotation == null || now.distributed() || rotation.from().shares() != keepers.size()
-        ? new ShardReconciler(keepers, List.of(newest), rotation == null ? 0 : rotation.from().number(), again)
-        : new ShardReconciler(keepers, List.of(distribution(cluster, rotation.from()), newest), 0, again);
+        ? new ShardReconciler(keepers, List.of(newest), rotation == null ? 0 : rotation.from().number(), resendInterval)
+        : new ShardReconciler(keepers, List.of(distribution(cluster, rotation.from()), newest), 0, resendInterval);
     if (current != null) {
       fresh.inheritCounts(current);
     }
-    caredFor = now;
-    care = fresh;
+    reconcilerKey = now;
+    reconciler = fresh;
     if (before != null && before.rotating && !now.rotating) {
       // Make the Keepers drop their old shard now instead of at the next periodic update.
       fresh.distribute();
@@ -164,17 +164,17 @@ public final class LeaderTask implements AutoCloseable {
         () -> ShareSets.shards(store, epoch));
   }
 
-  private void retire() {
-    ShardReconciler current = care;
-    care = null;
-    caredFor = null;
+  private void stopReconciler() {
+    ShardReconciler current = reconciler;
+    reconciler = null;
+    reconcilerKey = null;
     if (current != null) {
       current.close();
     }
   }
 
   private void recordDistributed(int rootEpoch) throws InterruptedException {
-    Instant deadline = Instant.now().plus(RECORD);
+    Instant deadline = Instant.now().plus(COMMIT_TIMEOUT);
     try {
       Outcome outcome = Outcome
           .decode(Await.on(raft.submit(store.control().distributed(self, rootEpoch), deadline), deadline));
@@ -194,7 +194,7 @@ public final class LeaderTask implements AutoCloseable {
 
   private void transferLeadership(RaftStatus status) throws InterruptedException {
     try {
-      Optional<PeerReport> candidate = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS))
+      Optional<PeerReport> candidate = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
           .stream()
           .filter(peer -> peer.reachable() && !peer.id().equals(status.self()))
           // Not "unsealed": no node is until a leader with the key has distributed the shards.
@@ -202,7 +202,7 @@ public final class LeaderTask implements AutoCloseable {
           .max(Comparator.comparingLong(PeerReport::applied));
       if (candidate.isPresent()) {
         LOG.info("this leader is sealed; transferring leadership to {}", candidate.get().id());
-        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER), Instant.now().plus(TRANSFER).plus(TICK));
+        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT), Instant.now().plus(TRANSFER_TIMEOUT).plus(TICK));
       }
     } catch (InterruptedException e) {
       throw e;
@@ -214,6 +214,6 @@ public final class LeaderTask implements AutoCloseable {
   @Override
   public void close() {
     running.stop();
-    retire();
+    stopReconciler();
   }
 }

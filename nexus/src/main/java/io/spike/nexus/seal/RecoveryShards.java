@@ -63,7 +63,7 @@ public final class RecoveryShards {
   /** Returns all recovery shards, and so the root key; the caller must close them. */
   public Result<Shards> recover(Call call) throws Exception {
     reader.confirm(call.deadline());
-    Caller caller = call.permissions().on(store.state());
+    Caller caller = call.permissions().authorize(store.state());
     Cluster cluster = store.state().cluster();
     if (cluster == null || !cluster.distributed()) {
       throw Failure.notReady(Reason.UNINITIALIZED, BootstrapAdvice.NOT_INITIALIZED);
@@ -104,11 +104,11 @@ public final class RecoveryShards {
   public Result<ShardReceipt> restore(Call call, int index, byte[] sent) throws Exception {
     // This node records who submitted the shard, so it must first catch up with the log.
     reader.confirm(call.deadline());
-    Caller caller = call.permissions().on(store.state());
+    Caller caller = call.permissions().authorize(store.state());
     try (SecretBytes shard = SecretBytes.copyOf(sent)) {
-      ShardReceipt receipt = restoration.give(0, caller, index, shard, call.deadline());
+      ShardReceipt receipt = restoration.submit(0, caller, index, shard, call.deadline());
       return switch (receipt.status()) {
-        case TAKEN -> new Result<>(receipt, store.state().position());
+        case ACCEPTED -> new Result<>(receipt, store.state().position());
         case REFUSED -> throw Failure.badRequest(receipt.message());
         case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.UNINITIALIZED, receipt.message());
       };

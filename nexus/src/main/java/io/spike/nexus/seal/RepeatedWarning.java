@@ -6,16 +6,16 @@ import org.slf4j.Logger;
 final class RepeatedWarning {
 
   private final Logger log;
-  private volatile String told = "";
+  private volatile String last = "";
 
   RepeatedWarning(Logger log) {
     this.log = log;
   }
 
-  void tell(String now) {
-    if (!now.equals(told)) {
-      log.warn(now);
-      told = now;
+  void warn(String message) {
+    if (!message.equals(last)) {
+      log.warn(message);
+      last = message;
     }
   }
 }

@@ -41,7 +41,7 @@ public final class Restoration implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
   private static final Duration TICK = Duration.ofMillis(200);
-  private static final Duration AGAIN = Duration.ofMillis(100);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(100);
   /** A node that returns later gets the shards from the Keepers. */
   private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(1);
 
@@ -49,9 +49,9 @@ public final class Restoration implements AutoCloseable {
   private final RaftNode raft;
   private final Reader reader;
   private final Writer writer;
-  private final KeyHandover handover;
-  private final RestoreShardCount news;
-  private final HoldersShards holders;
+  private final RootKeyTransfer keyTransfer;
+  private final RestoreShardCount shardCount;
+  private final TenantKeyShards holders;
   private final RunningTask running;
   /** By root epoch: during a root key rotation, shards of two share sets may arrive. */
   private final Map<Integer, ShardCollection> collections = new HashMap<>();
@@ -67,21 +67,21 @@ public final class Restoration implements AutoCloseable {
   private long transferUntil = System.nanoTime();
 
   /** Starts immediately; {@code holders} is still owned by the caller. */
-  public Restoration(EventStore store, RaftNode raft, Reader reader, Writer writer, HoldersShards holders) {
+  public Restoration(EventStore store, RaftNode raft, Reader reader, Writer writer, TenantKeyShards holders) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;
     this.writer = writer;
-    this.handover = new KeyHandover(store, raft);
+    this.keyTransfer = new RootKeyTransfer(store, raft);
     this.holders = holders;
-    this.news = new RestoreShardCount(raft);
-    this.running = PeriodicTask.every("restore", TICK, this::goOn).start();
+    this.shardCount = new RestoreShardCount(raft);
+    this.running = PeriodicTask.every("restore", TICK, this::tick).start();
   }
 
   /** This node's collection progress, as a clause; empty if it holds no shard. Never blocks. */
   public Optional<String> progress() {
-    String told = progress;
-    return told.isEmpty() ? Optional.empty() : Optional.of(told);
+    String text = progress;
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
   /**
@@ -90,16 +90,16 @@ public final class Restoration implements AutoCloseable {
    * @param tenant the tenant whose tenant-held key it belongs to; 0 for the root key
    * @param shard still owned by the caller
    */
-  ShardReceipt give(int tenant, Caller caller, int index, SecretBytes shard, Instant deadline) throws Exception {
+  ShardReceipt submit(int tenant, Caller caller, int index, SecretBytes shard, Instant deadline) throws Exception {
     while (true) {
-      ShardReceipt given = attempt(tenant, caller, index, shard, deadline);
-      if (given.status() != ShardReceipt.Status.NOT_LEADER) {
-        return given;
+      ShardReceipt receipt = attempt(tenant, caller, index, shard, deadline);
+      if (receipt.status() != ShardReceipt.Status.NOT_LEADER) {
+        return receipt;
       }
-      if (!Instant.now().plus(AGAIN).isBefore(deadline)) {
+      if (!Instant.now().plus(RETRY_DELAY).isBefore(deadline)) {
         throw Failure.notReady(Reason.NO_LEADER, "no leader accepted the shard; submit it again");
       }
-      Thread.sleep(AGAIN);
+      Thread.sleep(RETRY_DELAY);
     }
   }
 
@@ -114,7 +114,7 @@ public final class Restoration implements AutoCloseable {
     if (left.isNegative() || left.isZero()) {
       return ShardReceipt.of(ShardReceipt.Status.NOT_LEADER, "");
     }
-    byte[] task = new SealTask.GiveShard(tenant, index, shard, caller, left.toMillis()).encode();
+    byte[] task = new SealTask.SubmitShard(tenant, index, shard, caller, left.toMillis()).encode();
     try {
       return ShardReceipt.decode(Await.on(raft.runTask(leader, task, left), deadline));
     } catch (UnavailableException e) {
@@ -127,7 +127,7 @@ public final class Restoration implements AutoCloseable {
   }
 
   /** Handles a request from a peer. */
-  public byte[] doTask(byte[] bytes) {
+  public byte[] handlePeerRequest(byte[] bytes) {
     SealTask task;
     try {
       task = SealTask.decode(bytes);
@@ -135,10 +135,10 @@ public final class Restoration implements AutoCloseable {
       Arrays.fill(bytes, (byte) 0);
     }
     return switch (task) {
-      case SealTask.TakeKey t -> handover.take(t);
-      case SealTask.ShardsHeld t -> news.hear(t);
-      case SealTask.AskHoldersKey t -> holders.key(t.tenant());
-      case SealTask.GiveShard t -> {
+      case SealTask.InstallKey t -> keyTransfer.receive(t);
+      case SealTask.ShardsHeld t -> shardCount.receive(t);
+      case SealTask.GetTenantKey t -> holders.key(t.tenant());
+      case SealTask.SubmitShard t -> {
         try (SecretBytes shard = t.shard()) {
           yield collect(t.tenant(), t.caller(), t.index(), shard, Instant.now().plusMillis(t.millis())).encode();
         } catch (UnavailableException e) {
@@ -172,14 +172,14 @@ public final class Restoration implements AutoCloseable {
     List<ShareCommitments> open = ShareSets.open(cluster);
     ShareCommitments shareSet = open.stream().filter(each -> each.indexOf(shard).isPresent()).findFirst()
         .orElse(open.getFirst());
-    String fault = fault(cluster, shareSet, index, shard);
-    if (fault != null) {
-      LOG.warn("{} submitted an invalid recovery shard: {}", caller.spiffeId(), fault);
-      return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
+    String error = validationError(cluster, shareSet, index, shard);
+    if (error != null) {
+      LOG.warn("{} submitted an invalid recovery shard: {}", caller.spiffeId(), error);
+      return ShardReceipt.of(ShardReceipt.Status.REFUSED, error);
     }
     if (store.unsealing().isUnsealed() && !cluster.sealed()) {
       return restored
-          ? new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.threshold(), 0, true, "")
+          ? new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "")
           : ShardReceipt.of(ShardReceipt.Status.REFUSED,
               "the cluster already has its root key; there is nothing to restore");
     }
@@ -190,30 +190,30 @@ public final class Restoration implements AutoCloseable {
     if (current.remaining() > 0) {
       progress = "restoring: " + current.collected() + " recovery shards submitted, " + current.remaining()
           + " more needed";
-      boolean startsOver = news.tell(term, current.collected()) && begins;
-      String note = !added
+      boolean startsOver = shardCount.publish(term, current.collected()) && begins;
+      String message = !added
           ? "shard " + index + " was already submitted"
           : startsOver
               ? "the leader changed, so the restore started over; submit the earlier shards again"
               : "";
-      return new ShardReceipt(ShardReceipt.Status.TAKEN, current.collected(), current.remaining(), false, note);
+      return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collected(), current.remaining(), false, message);
     }
     restore(current, caller, deadline);
     forget();
-    return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.threshold(), 0, true, "");
+    return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.threshold(), 0, true, "");
   }
 
   /** Distinguishes a shard of a closed epoch from one that never belonged to this cluster. */
-  private @Nullable String fault(Cluster cluster, ShareCommitments shareSet, int index, SecretBytes shard) {
-    String fault = ShardCollection.fault(shareSet, index, shard);
-    if (fault == null || shareSet.indexOf(shard).isPresent()) {
-      return fault;
+  private @Nullable String validationError(Cluster cluster, ShareCommitments shareSet, int index, SecretBytes shard) {
+    String error = ShardCollection.validationError(shareSet, index, shard);
+    if (error == null || shareSet.indexOf(shard).isPresent()) {
+      return error;
     }
     return store.rootRotation().epochs().stream()
         .filter(epoch -> ShareSets.commitments(cluster, epoch).indexOf(shard).isPresent()).findFirst()
         .map(epoch -> "shard " + index + " belongs to closed root epoch " + Integer.toUnsignedString(epoch.number())
             + "; use the shards of root epoch " + Integer.toUnsignedString(cluster.rootEpoch()))
-        .orElse(fault);
+        .orElse(error);
   }
 
   private void restore(ShardCollection complete, Caller caller, Instant deadline) throws Exception {
@@ -222,7 +222,7 @@ public final class Restoration implements AutoCloseable {
         throw new IllegalStateException("the shards match their commitments but do not reconstruct the root key");
       }
       Outcome outcome = writer.control(
-          () -> store.control().unseal(key, caller, KeySource.RECOVERY_SHARDS, complete.givers()), deadline);
+          () -> store.control().unseal(key, caller, KeySource.RECOVERY_SHARDS, complete.submitters()), deadline);
       if (outcome instanceof Outcome.Refused refused) {
         throw new IllegalStateException("the restore was rejected: " + refused.refusal());
       }
@@ -230,7 +230,7 @@ public final class Restoration implements AutoCloseable {
         throw Failure.notReady(Reason.SEALED, "an operator sealed the cluster again during the restore");
       }
     }
-    LOG.warn("the root key was restored from {}", complete.givers());
+    LOG.warn("the root key was restored from {}", complete.submitters());
     restored = true;
     transferUntil = System.nanoTime() + TRANSFER_TIMEOUT.toNanos();
   }
@@ -251,16 +251,16 @@ public final class Restoration implements AutoCloseable {
     collections.clear();
   }
 
-  private void goOn() throws InterruptedException {
-    giveUpWhenOver();
-    if (handsOver() && handover.pass()) {
-      handedOver();
+  private void tick() throws InterruptedException {
+    discardStaleShards();
+    if (isTransferring() && keyTransfer.sendToAll()) {
+      finishTransfer();
     }
   }
 
-  private synchronized void giveUpWhenOver() {
+  private synchronized void discardStaleShards() {
     if (store.unsealing().isUnsealed()) {
-      news.forget();
+      shardCount.forget();
       forget();
     }
     RaftStatus status = raft.status();
@@ -270,11 +270,11 @@ public final class Restoration implements AutoCloseable {
     }
   }
 
-  private synchronized boolean handsOver() {
+  private synchronized boolean isTransferring() {
     return System.nanoTime() - transferUntil < 0;
   }
 
-  private synchronized void handedOver() {
+  private synchronized void finishTransfer() {
     transferUntil = System.nanoTime();
   }
 

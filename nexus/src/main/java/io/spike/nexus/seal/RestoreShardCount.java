@@ -17,11 +17,11 @@ final class RestoreShardCount {
 
   private static final Logger LOG = LoggerFactory.getLogger(RestoreShardCount.class);
   /** The timeout for each of two rounds; a caller is waiting for the response to its shard. */
-  private static final Duration ASK = Duration.ofMillis(500);
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
   private static final SealTask.ShardsHeld NONE = new SealTask.ShardsHeld(0, 0);
 
   private final RaftNode raft;
-  private final AtomicReference<SealTask.ShardsHeld> heard = new AtomicReference<>(NONE);
+  private final AtomicReference<SealTask.ShardsHeld> lastCount = new AtomicReference<>(NONE);
 
   RestoreShardCount(RaftNode raft) {
     this.raft = raft;
@@ -32,13 +32,13 @@ final class RestoreShardCount {
    *
    * @return whether any of them, or this node, knew of shards held by the leader of another term
    */
-  boolean tell(long term, int shards) throws InterruptedException {
+  boolean publish(long term, int shards) throws InterruptedException {
     SealTask.ShardsHeld now = new SealTask.ShardsHeld(term, shards);
-    boolean another = isOfAnother(heard.getAndSet(now), term);
+    boolean another = isFromOtherTerm(lastCount.getAndSet(now), term);
     try {
-      for (PeerReport peer : Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK))) {
+      for (PeerReport peer : Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
         if (peer.reachable() && !peer.id().equals(raft.status().self())) {
-          another |= isOfAnother(tell(peer.id(), now), term);
+          another |= isFromOtherTerm(publish(peer.id(), now), term);
         }
       }
     } catch (InterruptedException e) {
@@ -49,9 +49,9 @@ final class RestoreShardCount {
     return another;
   }
 
-  private SealTask.ShardsHeld tell(String peer, SealTask.ShardsHeld now) throws InterruptedException {
+  private SealTask.ShardsHeld publish(String peer, SealTask.ShardsHeld now) throws InterruptedException {
     try {
-      byte[] before = Await.on(raft.runTask(peer, now.encode(), ASK), Instant.now().plus(ASK).plus(ASK));
+      byte[] before = Await.on(raft.runTask(peer, now.encode(), PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
       return SealTask.decode(before) instanceof SealTask.ShardsHeld known ? known : NONE;
     } catch (InterruptedException e) {
       throw e;
@@ -61,17 +61,17 @@ final class RestoreShardCount {
     }
   }
 
-  private static boolean isOfAnother(SealTask.ShardsHeld known, long term) {
+  private static boolean isFromOtherTerm(SealTask.ShardsHeld known, long term) {
     return known.shards() > 0 && known.term() != term;
   }
 
   /** Records a leader's count and returns the previous one. */
-  byte[] hear(SealTask.ShardsHeld told) {
-    return heard.getAndSet(told).encode();
+  byte[] receive(SealTask.ShardsHeld count) {
+    return lastCount.getAndSet(count).encode();
   }
 
   /** Resets the count when no restore is in progress. */
   void forget() {
-    heard.set(NONE);
+    lastCount.set(NONE);
   }
 }

@@ -40,14 +40,14 @@ public final class RootRotations {
   private static final Logger LOG = LoggerFactory.getLogger(RootRotations.class);
   /** Rows whose keys are rewrapped per log entry. */
   private static final int ROWS = 64;
-  private static final Duration STEP = Duration.ofSeconds(5);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
   private final EventStore store;
   private final Writer writer;
   private final KeeperClient keepers;
   private final int threshold;
   private final InstantSource clock;
-  private final Duration every;
+  private final Duration interval;
   private final Caller self;
   private final SecureRandom random = new SecureRandom();
   private final RepeatedWarning warning = new RepeatedWarning(LOG);
@@ -55,17 +55,17 @@ public final class RootRotations {
   /**
    * @param keepers still owned by the caller
    * @param threshold the threshold k of the share set that replaces one from before a restore
-   * @param every the age at which the leader rotates the root key; zero disables automatic rotation
+   * @param interval the age at which the leader rotates the root key; zero disables automatic rotation
    * @param self this node's SPIFFE ID
    */
   public RootRotations(EventStore store, Writer writer, KeeperClient keepers, int threshold, InstantSource clock,
-      Duration every, String self) {
+      Duration interval, String self) {
     this.store = store;
     this.writer = writer;
     this.keepers = keepers;
     this.threshold = threshold;
     this.clock = clock;
-    this.every = every;
+    this.interval = interval;
     this.self = new Caller(self, "rotation of the root key", "");
   }
 
@@ -79,11 +79,11 @@ public final class RootRotations {
   void start(Caller caller, boolean dropsOldRecovery, String requestId, Instant deadline) throws Exception {
     Cluster cluster = store.state().initialized();
     if (cluster.rotation() != null) {
-      throw underWay(cluster);
+      throw inProgress(cluster);
     }
-    Optional<String> fault = ShardReconciler.findRotationRisk(keepers, cluster.threshold());
-    if (fault.isPresent()) {
-      throw Failure.of(ErrorCode.ENTITY_EXISTS, fault.get());
+    Optional<String> error = ShardReconciler.findRotationRisk(keepers, cluster.threshold());
+    if (error.isPresent()) {
+      throw Failure.of(ErrorCode.ENTITY_EXISTS, error.get());
     }
     start(cluster, cluster.threshold(), cluster.shares(), caller, dropsOldRecovery, requestId, deadline);
   }
@@ -101,11 +101,11 @@ public final class RootRotations {
       return false;
     }
     try {
-      start(cluster, threshold, keepers.size(), self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP));
+      start(cluster, threshold, keepers.size(), self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      warning.tell("cannot distribute root key shards to this cluster's Keepers yet: " + e.getMessage());
+      warning.warn("cannot distribute root key shards to this cluster's Keepers yet: " + e.getMessage());
     }
     return true;
   }
@@ -128,14 +128,14 @@ public final class RootRotations {
     }
     if (outcome instanceof Outcome.Refused(Refusal refusal, long _, long _)) {
       Cluster now = store.state().initialized();
-      throw now.rotation() == null ? new IllegalStateException("refused: " + refusal) : underWay(now);
+      throw now.rotation() == null ? new IllegalStateException("refused: " + refusal) : inProgress(now);
     }
     LOG.warn("{} started a root key rotation to epoch {}; recovery shards of epoch {} remain valid until "
         + "that epoch is closed",
         caller.spiffeId(), name(next), name(cluster.rootEpoch()));
   }
 
-  private static Failure underWay(Cluster cluster) {
+  private static Failure inProgress(Cluster cluster) {
     return Failure.of(ErrorCode.ENTITY_EXISTS, "a root key rotation to epoch " + name(cluster.rootEpoch())
         + " is already in progress; check its progress with 'spike status'");
   }
@@ -170,11 +170,11 @@ public final class RootRotations {
       if (rotation == null) {
         startWhenDue();
       } else if (rotation.remaining() > 0) {
-        writer.control(() -> store.rootRotation().proposeRewrap(self, ROWS).orElseThrow(), Instant.now().plus(STEP));
+        writer.control(() -> store.rootRotation().proposeRewrap(self, ROWS).orElseThrow(), Instant.now().plus(STEP_TIMEOUT));
       } else if (rotation.dropsOldRecovery() || cluster.recoverable() == cluster.rootEpoch()) {
         Outcome outcome = writer.control(
             () -> store.rootRotation().proposeClose(self, false, UUID.randomUUID().toString()),
-            Instant.now().plus(STEP));
+            Instant.now().plus(STEP_TIMEOUT));
         if (outcome instanceof Outcome.Accepted) {
           LOG.warn("root epoch {} is closed: its recovery shards are no longer valid",
               name(rotation.from().number()));
@@ -183,13 +183,13 @@ public final class RootRotations {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      warning.tell("a root key rotation step failed and will be retried: " + e.getMessage());
+      warning.warn("a root key rotation step failed and will be retried: " + e.getMessage());
     }
   }
 
   private void startWhenDue() throws Exception {
-    if (!every.isZero() && Clocks.nanos(clock) - store.rootRotation().since() >= every.toNanos()) {
-      start(self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP));
+    if (!interval.isZero() && Clocks.nanos(clock) - store.rootRotation().since() >= interval.toNanos()) {
+      start(self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT));
     }
   }
 

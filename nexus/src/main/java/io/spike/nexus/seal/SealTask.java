@@ -17,13 +17,13 @@ sealed interface SealTask {
    *
    * @param tenant the tenant whose tenant-held key it belongs to; 0 for the root key
    */
-  record GiveShard(int tenant, int index, SecretBytes shard, Caller caller, long millis) implements SealTask {}
+  record SubmitShard(int tenant, int index, SecretBytes shard, Caller caller, long millis) implements SealTask {}
 
   /**
    * The root key for a sealed node, to use once its view includes {@code sequence}. The response is one byte, 1 if it
    * is unsealed.
    */
-  record TakeKey(long sequence, SecretBytes key) implements SealTask {}
+  record InstallKey(long sequence, SecretBytes key) implements SealTask {}
 
   /**
    * How many recovery shards the leader of {@code term} holds; the response is the previously known count. Not secret.
@@ -33,35 +33,35 @@ sealed interface SealTask {
   /**
    * Requests a tenant-held key; the response is its bytes, or empty if the node lacks it. The request is not secret.
    */
-  record AskHoldersKey(int tenant) implements SealTask {}
+  record GetTenantKey(int tenant) implements SealTask {}
 
   /** The length of a shard and of a root key, in bytes. */
-  int SECRET = 32;
-  int GIVE_SHARD = 1;
-  int TAKE_KEY = 2;
+  int KEY_BYTES = 32;
+  int SUBMIT_SHARD = 1;
+  int INSTALL_KEY = 2;
   int SHARDS_HELD = 3;
   /**
-   * The type byte of {@link GiveShard} for a tenant-held key; followed by the tenant, then the same fields as for the
+   * The type byte of {@link SubmitShard} for a tenant-held key; followed by the tenant, then the same fields as for the
    * root key.
    */
-  int GIVE_HOLDERS_SHARD = 4;
-  int ASK_HOLDERS_KEY = 5;
+  int SUBMIT_TENANT_SHARD = 4;
+  int GET_TENANT_KEY = 5;
 
   /** The wire form; the caller must wipe it. */
   default byte[] encode() {
     return switch (this) {
-      case GiveShard t -> {
+      case SubmitShard t -> {
         byte[] id = utf8(t.caller.spiffeId());
         byte[] rule = utf8(t.caller.policy());
         byte[] address = utf8(t.caller.address());
         byte[] presenter = utf8(t.caller.presenter());
         byte[] login = utf8(t.caller.login());
-        ByteBuffer out = ByteBuffer.allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + SECRET + 10 + id.length + rule.length
+        ByteBuffer out = ByteBuffer.allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + KEY_BYTES + 10 + id.length + rule.length
             + address.length + presenter.length + login.length);
         if (t.tenant == 0) {
-          out.put((byte) GIVE_SHARD);
+          out.put((byte) SUBMIT_SHARD);
         } else {
-          out.put((byte) GIVE_HOLDERS_SHARD).putInt(t.tenant);
+          out.put((byte) SUBMIT_TENANT_SHARD).putInt(t.tenant);
         }
         out.putShort((short) t.index).putLong(t.millis);
         t.shard.use(out::put);
@@ -70,12 +70,12 @@ sealed interface SealTask {
         }
         yield out.array();
       }
-      case TakeKey t -> {
-        ByteBuffer out = ByteBuffer.allocate(1 + 8 + SECRET).put((byte) TAKE_KEY).putLong(t.sequence);
+      case InstallKey t -> {
+        ByteBuffer out = ByteBuffer.allocate(1 + 8 + KEY_BYTES).put((byte) INSTALL_KEY).putLong(t.sequence);
         t.key.use(out::put);
         yield out.array();
       }
-      case AskHoldersKey t -> ByteBuffer.allocate(1 + 4).put((byte) ASK_HOLDERS_KEY).putInt(t.tenant).array();
+      case GetTenantKey t -> ByteBuffer.allocate(1 + 4).put((byte) GET_TENANT_KEY).putInt(t.tenant).array();
       case ShardsHeld t ->
         ByteBuffer.allocate(1 + 8 + 2).put((byte) SHARDS_HELD).putLong(t.term).putShort((short) t.shards).array();
     };
@@ -85,24 +85,24 @@ sealed interface SealTask {
   static SealTask decode(byte[] bytes) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int kind = in.readUnsignedByte();
-      if (kind == GIVE_SHARD || kind == GIVE_HOLDERS_SHARD) {
-        int tenant = kind == GIVE_SHARD ? 0 : in.readInt();
+      if (kind == SUBMIT_SHARD || kind == SUBMIT_TENANT_SHARD) {
+        int tenant = kind == SUBMIT_SHARD ? 0 : in.readInt();
         int index = in.readUnsignedShort();
         long millis = in.readLong();
-        byte[] shard = in.readNBytes(SECRET);
+        byte[] shard = in.readNBytes(KEY_BYTES);
         try {
           Caller caller = new Caller(text(in), text(in), text(in), optionalText(in), optionalText(in));
-          return new GiveShard(tenant, index, secret(shard), caller, millis);
+          return new SubmitShard(tenant, index, secret(shard), caller, millis);
         } finally {
           Arrays.fill(shard, (byte) 0);
         }
       }
-      if (kind == TAKE_KEY) {
+      if (kind == INSTALL_KEY) {
         long sequence = in.readLong();
-        return new TakeKey(sequence, secret(in.readNBytes(SECRET)));
+        return new InstallKey(sequence, secret(in.readNBytes(KEY_BYTES)));
       }
-      if (kind == ASK_HOLDERS_KEY) {
-        return new AskHoldersKey(in.readInt());
+      if (kind == GET_TENANT_KEY) {
+        return new GetTenantKey(in.readInt());
       }
       if (kind == SHARDS_HELD) {
         return new ShardsHeld(in.readLong(), in.readUnsignedShort());
@@ -114,7 +114,7 @@ sealed interface SealTask {
   }
 
   private static SecretBytes secret(byte[] bytes) {
-    if (bytes.length != SECRET) {
+    if (bytes.length != KEY_BYTES) {
       throw new IllegalArgumentException("truncated seal task message");
     }
     return SecretBytes.take(bytes);

@@ -43,7 +43,7 @@ public final class Sealing {
   /** Makes all nodes wipe their keys. */
   public LogPosition seal(Call call) throws Exception {
     if (!current(call).sealed()) {
-      Caller caller = call.permissions().on(store.state());
+      Caller caller = call.permissions().authorize(store.state());
       recorded(writer.control(() -> store.control().seal(caller), call.deadline()));
       call.audit().setRecordedByEntry();
       LOG.warn("the cluster was sealed by {}", caller.spiffeId());
@@ -57,7 +57,7 @@ public final class Sealing {
    */
   public LogPosition unseal(Call call) throws Exception {
     if (current(call).sealed()) {
-      Caller caller = call.permissions().on(store.state());
+      Caller caller = call.permissions().authorize(store.state());
       Optional<SecretBytes> found = collector.attempt(store.keys()::isRootKey);
       if (found.isEmpty()) {
         throw Failure.notReady(Reason.SEALED,

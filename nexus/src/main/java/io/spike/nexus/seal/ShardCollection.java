@@ -18,14 +18,14 @@ final class ShardCollection implements AutoCloseable {
   private final ShareCommitments shareSet;
   private final Map<Integer, Held> held = new TreeMap<>();
 
-  private record Held(SecretBytes value, String giver) {}
+  private record Held(SecretBytes value, String submitter) {}
 
   ShardCollection(ShareCommitments shareSet) {
     this.shareSet = shareSet;
   }
 
   /** Validates a shard; returns a message that names it, or null if it is valid. */
-  static @Nullable String fault(ShareCommitments shareSet, int index, SecretBytes shard) {
+  static @Nullable String validationError(ShareCommitments shareSet, int index, SecretBytes shard) {
     OptionalInt match = shareSet.indexOf(shard);
     if (match.isEmpty()) {
       return "shard " + index + " is not valid for root epoch " + Integer.toUnsignedString(shareSet.rootEpoch())
@@ -36,12 +36,12 @@ final class ShardCollection implements AutoCloseable {
         : "shard " + match.getAsInt() + " was submitted with the wrong index " + index;
   }
 
-  /** Copies a shard that passed {@link #fault}; returns false for a duplicate. {@code giver} is a SPIFFE ID. */
-  boolean add(int index, SecretBytes shard, String giver) {
+  /** Copies a shard that passed {@link #validationError}; returns false for a duplicate. {@code submitter} is a SPIFFE ID. */
+  boolean add(int index, SecretBytes shard, String submitter) {
     if (held.containsKey(index)) {
       return false;
     }
-    held.put(index, new Held(shard.duplicate(), giver));
+    held.put(index, new Held(shard.duplicate(), submitter));
     return true;
   }
 
@@ -54,8 +54,8 @@ final class ShardCollection implements AutoCloseable {
   }
 
   /** Who submitted which shard, for the audit record. */
-  String givers() {
-    return held.entrySet().stream().map(each -> "shard " + each.getKey() + " by " + each.getValue().giver)
+  String submitters() {
+    return held.entrySet().stream().map(each -> "shard " + each.getKey() + " by " + each.getValue().submitter)
         .collect(Collectors.joining(", "));
   }
 

@@ -20,7 +20,7 @@ public record ShardReceipt(Status status, int collected, int remaining, boolean 
   /** The outcome. */
   public enum Status {
     /** Accepted, now or earlier. */
-    TAKEN,
+    ACCEPTED,
     /** The shard is invalid, or there is nothing to restore. */
     REFUSED, NOT_READY, NOT_LEADER
   }

@@ -56,7 +56,7 @@ public final class TenantKeyHolding {
   /** Builds the mutation from the current state. */
   @FunctionalInterface
   private interface Move {
-    Mutation now(int tenant);
+    Mutation mutation(int tenant);
   }
 
   /**
@@ -66,7 +66,7 @@ public final class TenantKeyHolding {
    * @param sent all shards, index 1 first; still owned by the caller
    */
   public void hold(Call call, String name, int threshold, List<byte[]> sent) throws Exception {
-    int number = own(call, name);
+    int number = requireOwnTenant(call, name);
     List<SecretBytes> shards = new ArrayList<>();
     try {
       sent.forEach(shard -> shards.add(SecretBytes.copyOf(shard)));
@@ -123,8 +123,8 @@ public final class TenantKeyHolding {
   }
 
   /** Protects a tenant's keys with only the root key again. */
-  public void giveBack(Call call, String name) throws Exception {
-    int number = own(call, name);
+  public void returnKey(Call call, String name) throws Exception {
+    int number = requireOwnTenant(call, name);
     if (record(number).isHeld()) {
       write(call, number, () -> !record(number).isHeld(), tenant -> store.tenantHolders().release(tenant, name));
       LOG.warn("tenant {} no longer uses a tenant-held key; only the root key protects its keys", number);
@@ -137,28 +137,28 @@ public final class TenantKeyHolding {
    * @param sent still owned by the caller
    * @throws Failure 400 if the shard is invalid
    */
-  public Result<ShardReceipt> give(Call call, String name, int index, byte[] sent) throws Exception {
-    int number = within(call, name);
+  public Result<ShardReceipt> submitShard(Call call, String name, int index, byte[] sent) throws Exception {
+    int number = requireInScope(call, name);
     try (SecretBytes shard = SecretBytes.copyOf(sent)) {
-      ShardReceipt receipt = restoration.give(number, call.permissions().on(store.state()), index, shard,
+      ShardReceipt receipt = restoration.submit(number, call.permissions().authorize(store.state()), index, shard,
           call.deadline());
       return switch (receipt.status()) {
-        case TAKEN -> new Result<>(receipt, store.state().position());
+        case ACCEPTED -> new Result<>(receipt, store.state().position());
         case REFUSED -> throw Failure.badRequest(receipt.message());
         case NOT_READY, NOT_LEADER -> throw Failure.notReady(Reason.SEALED, receipt.message());
       };
     }
   }
 
-  private int within(Call call, String name) throws Exception {
+  private int requireInScope(Call call, String name) throws Exception {
     // Check a placeholder path: a scope that covers the whole tenant covers any secret in it.
     call.permissions().requireWithin("tenants/" + name + "/-");
     reader.confirm(call.deadline());
     return store.tenants().number(name).orElseThrow(Tenants::unknown);
   }
 
-  private int own(Call call, String name) throws Exception {
-    int number = within(call, name);
+  private int requireOwnTenant(Call call, String name) throws Exception {
+    int number = requireInScope(call, name);
     if (call.principal().scope().isEmpty()) {
       throw Failure
           .badRequest("only the tenant's pilot can change who holds its key, because whoever generates the key sees "
@@ -190,10 +190,10 @@ public final class TenantKeyHolding {
       if (record(number).state() == Tenant.State.SEALED) {
         throw Failure.of(ErrorCode.TENANT_SEALED, "the tenant is sealed");
       }
-      Mutation mutation = move.now(number);
+      Mutation mutation = move.mutation(number);
       try {
         Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation),
-            view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
+            view -> new Writer.Authorized(SYSTEM, call.permissions().authorize(view)));
         Await.on(store.log().await(accepted.sequence()), call.deadline());
         return;
       } catch (RefusedException e) {

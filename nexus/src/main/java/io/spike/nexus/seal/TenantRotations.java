@@ -44,32 +44,32 @@ public final class TenantRotations {
   private static final int SYSTEM = 0;
   /** Bytes per step, kept small so as not to delay other writes. */
   private static final int BYTES = 256 * 1024;
-  private static final Duration STEP = Duration.ofSeconds(5);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration ROTATION_IN_REQUEST = Duration.ofSeconds(2);
 
   private final EventStore store;
   private final Writer writer;
   private final InstantSource clock;
-  private final Duration every;
-  private final long entries;
+  private final Duration interval;
+  private final long maxEntries;
   private final Caller self;
   private final RepeatedWarning warning = new RepeatedWarning(LOG);
   /** The tenant whose key was checked last; each step checks one. */
-  private int looked = -1;
+  private int lastChecked = -1;
 
   /**
-   * @param every the age at which the leader rotates a tenant key; zero for no age limit
-   * @param entries the log growth after which the leader rotates it regardless of age, and the mean number of
+   * @param interval the age at which the leader rotates a tenant key; zero for no age limit
+   * @param maxEntries the log growth after which the leader rotates it regardless of age, and the mean number of
    *     encryptions per cipher key
    * @param self this node's SPIFFE ID
    */
-  public TenantRotations(EventStore store, Writer writer, InstantSource clock, Duration every, long entries,
+  public TenantRotations(EventStore store, Writer writer, InstantSource clock, Duration interval, long maxEntries,
       String self) {
     this.store = store;
     this.writer = writer;
     this.clock = clock;
-    this.every = every;
-    this.entries = entries;
+    this.interval = interval;
+    this.maxEntries = maxEntries;
     this.self = new Caller(self, "rotation of a tenant's key", "");
   }
 
@@ -80,7 +80,7 @@ public final class TenantRotations {
    * @throws Failure if there is no such tenant, or its data is still being re-encrypted
    */
   long start(Call call, String name) throws Exception {
-    return start(name, call.requestId(), call.deadline(), call.permissions()::on);
+    return start(name, call.requestId(), call.deadline(), call.permissions()::authorize);
   }
 
   /**
@@ -95,7 +95,7 @@ public final class TenantRotations {
     int epoch = tenant.cipherEpoch() + 1;
     try {
       return rotate(new TenantMutation.RotateCipherKey(tenant.number(), name, epoch), call.requestId(), call.deadline(),
-          call.permissions()::on);
+          call.permissions()::authorize);
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.NothingNew ? overtaken(epoch) : e;
     }
@@ -107,7 +107,7 @@ public final class TenantRotations {
    */
   void renewCipher(Call call, String name) throws InterruptedException {
     attempt("cipher key rotation", () -> rotate(new TenantMutation.RotateCipherKey(tenant(name).number(), name,
-        tenant(name).cipherEpoch() + 1), UUID.randomUUID().toString(), call.deadline(), call.permissions()::on));
+        tenant(name).cipherEpoch() + 1), UUID.randomUUID().toString(), call.deadline(), call.permissions()::authorize));
   }
 
   /**
@@ -116,7 +116,7 @@ public final class TenantRotations {
    * reaches 2^32 encryptions is e^-16. A failed rotation does not fail the encryption.
    */
   public void countEncryption(String name) {
-    if (ThreadLocalRandom.current().nextLong(entries) != 0) {
+    if (ThreadLocalRandom.current().nextLong(maxEntries) != 0) {
       return;
     }
     try {
@@ -142,7 +142,7 @@ public final class TenantRotations {
     try {
       return rotate(new TenantMutation.RotateTenantKey(tenant.number(), name, epoch), requestId, deadline, permissions);
     } catch (RefusedException e) {
-      throw e.refusal() instanceof Refusal.NothingNew ? underWay(tenant) : e;
+      throw e.refusal() instanceof Refusal.NothingNew ? inProgress(tenant) : e;
     }
   }
 
@@ -164,7 +164,7 @@ public final class TenantRotations {
     });
   }
 
-  private static Failure underWay(Tenant tenant) {
+  private static Failure inProgress(Tenant tenant) {
     return Failure.of(ErrorCode.ENTITY_EXISTS,
         "the previous rotation has not finished: the tenant's data is still being re-encrypted with key epoch "
             + Integer.toUnsignedString(tenant.keyEpoch()));
@@ -180,12 +180,12 @@ public final class TenantRotations {
       advanced |= attempt("re-encrypting the data of tenant " + tenant.number(),
           () -> writer.control(
               () -> store.tenantRotation().proposeReencrypt(tenant.number(), self, BYTES).orElseThrow(),
-              Instant.now().plus(STEP)));
+              Instant.now().plus(STEP_TIMEOUT)));
     }
     for (Tenant tenant : store.tenantRotation().retirable()) {
       attempt("removing the old key of tenant " + tenant.number(),
           () -> writer.control(() -> store.tenantRotation().proposeRetirement(tenant.number(), self).orElseThrow(),
-              Instant.now().plus(STEP)));
+              Instant.now().plus(STEP_TIMEOUT)));
     }
     if (!advanced) {
       attempt("scheduled tenant key rotation", this::startWhenDue);
@@ -193,8 +193,8 @@ public final class TenantRotations {
   }
 
   private @Nullable Object startWhenDue() throws Exception {
-    Tenant tenant = store.tenantRotation().after(looked);
-    looked = tenant.number();
+    Tenant tenant = store.tenantRotation().after(lastChecked);
+    lastChecked = tenant.number();
     if (tenant.isReencrypting() || tenant.isWithoutKeys()
         || tenant.isHeld() && !store.tenantHolders().hasKey(tenant.number())) {
       return null;
@@ -205,9 +205,9 @@ public final class TenantRotations {
       if (isOlderThanHolders(tenant)) {
         // The request that moved the keys may have ended before rotating the cipher key; an extra rotation is harmless.
         rotate(new TenantMutation.RotateCipherKey(tenant.number(), name.get(), tenant.cipherEpoch() + 1),
-            UUID.randomUUID().toString(), Instant.now().plus(STEP), _ -> self);
+            UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
       }
-      start(name.get(), UUID.randomUUID().toString(), Instant.now().plus(STEP), _ -> self);
+      start(name.get(), UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT), _ -> self);
       LOG.warn("rotating the key of tenant {} because it {}", tenant.number(), why.get());
     }
     return null;
@@ -217,11 +217,11 @@ public final class TenantRotations {
     if (isOlderThanHolders(tenant)) {
       return Optional.of("predates the tenant-held key and was protected only by the root key");
     }
-    if (store.state().sequence() - Math.max(tenant.rotated(), tenant.named()) >= entries) {
-      return Optional.of("has been in use for " + entries + " log entries");
+    if (store.state().sequence() - Math.max(tenant.rotated(), tenant.named()) >= maxEntries) {
+      return Optional.of("has been in use for " + maxEntries + " log entries");
     }
-    return !every.isZero() && Clocks.nanos(clock) - store.tenantRotation().since(tenant) >= every.toNanos()
-        ? Optional.of("is older than " + every)
+    return !interval.isZero() && Clocks.nanos(clock) - store.tenantRotation().since(tenant) >= interval.toNanos()
+        ? Optional.of("is older than " + interval)
         : Optional.empty();
   }
 
@@ -237,7 +237,7 @@ public final class TenantRotations {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      warning.tell(what + " failed and will be retried: " + e.getMessage());
+      warning.warn(what + " failed and will be retried: " + e.getMessage());
       return false;
     }
   }

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class UnsealLoop implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(UnsealLoop.class);
-  private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Backoff BACKOFF = Backoff.of(Duration.ofMillis(200), Duration.ofSeconds(5)).withJitter(0.5, 1);
   private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(2);
 
@@ -39,7 +39,7 @@ public final class UnsealLoop implements AutoCloseable {
   private final ShardCollector collector;
   private final RunningTask running;
   private volatile String obstacle = "";
-  private volatile boolean hurried;
+  private volatile boolean retryRequested;
   /** Whether the latest attempt queried the Keepers in vain, so that the next one is due within seconds. */
   private volatile boolean polling;
   private long retries;
@@ -49,7 +49,7 @@ public final class UnsealLoop implements AutoCloseable {
     this.store = store;
     this.reader = reader;
     this.collector = collector;
-    this.running = PeriodicTask.of("unseal", LOOK_AGAIN, this::look).start();
+    this.running = PeriodicTask.of("unseal", POLL_INTERVAL, this::tick).start();
   }
 
   /** Why the node is still sealed, one clause; empty when it is not, or nothing was tried yet. */
@@ -59,30 +59,30 @@ public final class UnsealLoop implements AutoCloseable {
 
   /** The Keepers' states while this loop keeps querying them; otherwise empty, since its last view may be long outdated. */
   public Optional<List<KeeperReport>> keepers() {
-    return polling && wanted() ? Optional.of(collector.status().keepers()) : Optional.empty();
+    return polling && shouldUnseal() ? Optional.of(collector.status().keepers()) : Optional.empty();
   }
 
   /** Ends the current pause because something has changed. */
-  public void hurry() {
-    hurried = true;
+  public void retryNow() {
+    retryRequested = true;
     running.wake();
   }
 
-  private Duration look() throws InterruptedException {
-    if (hurried) {
-      hurried = false;
+  private Duration tick() throws InterruptedException {
+    if (retryRequested) {
+      retryRequested = false;
       retries = 0;
     }
-    if (!wanted() || attempt()) {
+    if (!shouldUnseal() || attempt()) {
       retries = 0;
       polling = false;
-      return LOOK_AGAIN;
+      return POLL_INTERVAL;
     }
     return BACKOFF.delay(retries++);
   }
 
   /** An operator's seal holds until an unseal is in the log. */
-  private boolean wanted() {
+  private boolean shouldUnseal() {
     Cluster cluster = store.state().cluster();
     return cluster != null && !cluster.sealed() && !store.unsealing().isUnsealed();
   }
@@ -90,7 +90,7 @@ public final class UnsealLoop implements AutoCloseable {
   private boolean attempt() throws InterruptedException {
     try {
       reader.confirm(Instant.now().plus(CONFIRM_WITHIN));
-      if (!wanted()) {
+      if (!shouldUnseal()) {
         return true;
       }
       Optional<SecretBytes> key = collector.attempt(store.keys()::isRootKey);
@@ -99,11 +99,11 @@ public final class UnsealLoop implements AutoCloseable {
         blocked(shardsFound());
         return false;
       }
-      long begun = System.nanoTime();
+      long start = System.nanoTime();
       if (store.unsealing().unseal(key.get())) {
         obstacle = "";
         LOG.info("unsealed at position {} in {} ms", store.state().position(),
-            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
         return true;
       }
       blocked("the root key has just changed");

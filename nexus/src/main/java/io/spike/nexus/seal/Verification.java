@@ -71,7 +71,7 @@ public final class Verification {
     }
     awaitDistributed(Instant.now().plus(WAIT));
     if (!store.unsealing().isUnsealed()) {
-      unsealing.hurry();
+      unsealing.retryNow();
       throw Failure.notReady(Reason.SEALED, "this node is not unsealed yet");
     }
     byte[] text;

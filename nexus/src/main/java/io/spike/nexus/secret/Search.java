@@ -30,7 +30,7 @@ final class Search implements SecretNames.Selection {
   @Override
   public boolean take(String path, SecretState secret) {
     // The list permission reveals only names, so it must not reveal which secrets match.
-    boolean matching = filter.matches(secret) && call.permissions().allow(Operation.SECRET_METADATA, path, state);
+    boolean matching = filter.matches(secret) && call.permissions().allows(Operation.SECRET_METADATA, path, state);
     if (matching) {
       matches.add(secret.info(path));
       bytes += secret.metadata().encode().length;

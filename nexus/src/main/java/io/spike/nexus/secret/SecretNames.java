@@ -155,7 +155,7 @@ public final class SecretNames {
       boolean isOwn = call.principal().scope().filter(scope -> !scope.auditor() && root.startsWith(scope.root()))
           .isPresent();
       if (scan.names.isEmpty() && !scan.omitted && !scan.seesAll && !isOwn
-          && !call.permissions().allow(Operation.SECRET_LIST, root.isEmpty() ? SLASH : root, view.state())) {
+          && !call.permissions().allows(Operation.SECRET_LIST, root.isEmpty() ? SLASH : root, view.state())) {
         // Some clients delete their copy of whatever is reported as missing.
         call.permissions().deny("nothing below is visible");
       }
@@ -187,7 +187,7 @@ public final class SecretNames {
       this.wanted = wanted;
       this.last = wanted.after;
       // A KV folder is not narrowed to the caller's scope beforehand.
-      this.seesAll = call.permissions().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
+      this.seesAll = call.permissions().allows(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
           && (!isKv || call.principal().scope().isEmpty());
     }
 

@@ -137,7 +137,7 @@ public final class SecretService {
     call.permissions().requireAuthorized(path);
     Result<Typed> typed = reader.read(call, view -> {
       int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
-      boolean anyTime = ignoreValidity && call.permissions().allow(Operation.SECRET_TERMS, path.full(), view.state());
+      boolean anyTime = ignoreValidity && call.permissions().allows(Operation.SECRET_METADATA_UPDATE, path.full(), view.state());
       while (true) {
         SecretState secret = metadata.of(call, view).secret(tenant, path.path());
         Found found = read(call, view, path, CURRENT, 0, anyTime);
@@ -388,7 +388,7 @@ public final class SecretService {
   private Optional<Integer> existingTenant(Call call, TenantPath path) throws Exception {
     call.permissions().requireAuthorized(path);
     reader.confirm(call.deadline());
-    call.permissions().on(store.state());
+    call.permissions().authorize(store.state());
     return store.tenants().number(path.tenant());
   }
 

@@ -17,7 +17,7 @@ final class ValueAccess {
   /** Whether the caller may read the values of the secret that it addresses, whatever operation it has requested. */
   static boolean mayRead(Call call, SecretState secret, LogState state) {
     return WorkloadBinding.admits(call.principal(), secret.attributes())
-        && call.permissions().allow(Operation.SECRET_GET, call.permissions().access().resource(), state);
+        && call.permissions().allows(Operation.SECRET_GET, call.permissions().access().resource(), state);
   }
 
   static void requireBinding(Call call, SecretState secret) throws DeniedException {

@@ -79,17 +79,17 @@ final class VisibleNames {
   void tells(String path) {
     if (call.audit().allowedBy().isEmpty()) {
       Permissions permissions = call.permissions();
-      permissions.allowing(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+      permissions.allowingRule(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
           .ifPresentOrElse(rule -> call.audit().setAllowedBy(rule, ""),
-              () -> permissions.allowing(Operation.SECRET_LIST, path, state)
-                  .or(() -> permissions.allowing(Operation.SECRET_METADATA, path, state))
+              () -> permissions.allowingRule(Operation.SECRET_LIST, path, state)
+                  .or(() -> permissions.allowingRule(Operation.SECRET_METADATA, path, state))
                   .ifPresent(rule -> call.audit().setAllowedBy(rule, TenantPath.parse(path).tenant())));
     }
   }
 
   /** Whether the caller may know of a secret at {@code path} now. */
   static boolean isVisible(Call call, String path, LogState state) {
-    return call.permissions().allow(Operation.SECRET_LIST, path, state)
-        || call.permissions().allow(Operation.SECRET_METADATA, path, state);
+    return call.permissions().allows(Operation.SECRET_LIST, path, state)
+        || call.permissions().allows(Operation.SECRET_METADATA, path, state);
   }
 }

@@ -105,7 +105,7 @@ final class WriteExecutor {
         }
         // The refusal was decided after this request arrived, so it serves as a quorum round.
         Await.on(store.log().await(e.sequence()), call.deadline());
-        call.permissions().on(store.state());
+        call.permissions().authorize(store.state());
         caughtUp = true;
         if (e.refusal() instanceof Refusal.RequestReused && recordedOutcome(request, requestId).isEmpty()) {
           // The log remembers the ID, but no longer its fingerprint.
@@ -123,7 +123,7 @@ final class WriteExecutor {
   /** Authorizes again, so that a caller whose access has ended learns nothing from the newer state. */
   private void catchUp(Call call) throws Exception {
     reader.confirm(call.deadline());
-    call.permissions().on(store.state());
+    call.permissions().authorize(store.state());
   }
 
   /** Throws if the ID belongs to a different request. */
@@ -146,7 +146,7 @@ final class WriteExecutor {
         ? mixedVersions.mutations(request, secret, plan)
         : withPrecondition(request, secret, plan);
     return writer.write(call, requestId, mutations,
-        view -> new Writer.Authorized(request.tenant(), call.permissions().on(view)));
+        view -> new Writer.Authorized(request.tenant(), call.permissions().authorize(view)));
   }
 
   private List<Mutation> withPrecondition(Request request, SecretState secret, Plan plan) {

@@ -7,24 +7,24 @@ import java.time.Duration;
  *
  * @param name the name of its thread, also used in log messages
  * @param interval the pause while the run condition is false or keys are missing
- * @param turn the condition under which this node runs it
- * @param first the pause before the first run
+ * @param condition the condition under which this node runs it
+ * @param initialDelay the pause before the first run
  * @param afterFailure the pause after a failed run
  * @param heavy whether a run keeps a processor or the disk busy for long, and so needs a platform thread
  */
-public record PeriodicTask(String name, Duration interval, Look look, RunCondition turn, Duration first,
+public record PeriodicTask(String name, Duration interval, Step run, RunCondition condition, Duration initialDelay,
     Duration afterFailure,
     boolean heavy) {
 
   /** A pause that only {@link RunningTask#wake()} ends. */
-  public static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
+  public static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
 
   /** One run, which decides when the next is due. */
   @FunctionalInterface
-  public interface Look {
+  public interface Step {
 
     /** Does what is due and returns the pause until the next run. If it throws, the next run retries. */
-    Duration look() throws Exception;
+    Duration run() throws Exception;
   }
 
   /** One run of a task with a fixed interval. */
@@ -36,8 +36,8 @@ public record PeriodicTask(String name, Duration interval, Look look, RunConditi
   }
 
   /** A task that runs immediately and then schedules itself. Runs on every node unless restricted by {@link #when}. */
-  public static PeriodicTask of(String name, Duration interval, Look look) {
-    return new PeriodicTask(name, interval, look, RunCondition.ALWAYS, Duration.ZERO, interval, false);
+  public static PeriodicTask of(String name, Duration interval, Step step) {
+    return new PeriodicTask(name, interval, step, RunCondition.ALWAYS, Duration.ZERO, interval, false);
   }
 
   /**
@@ -50,16 +50,16 @@ public record PeriodicTask(String name, Duration interval, Look look, RunConditi
     }, RunCondition.ALWAYS, interval, interval, false);
   }
 
-  public PeriodicTask when(RunCondition mine) {
-    return new PeriodicTask(name, interval, look, mine, first, afterFailure, heavy);
+  public PeriodicTask when(RunCondition runCondition) {
+    return new PeriodicTask(name, interval, run, runCondition, initialDelay, afterFailure, heavy);
   }
 
   public PeriodicTask afterFailure(Duration pause) {
-    return new PeriodicTask(name, interval, look, turn, first, pause, heavy);
+    return new PeriodicTask(name, interval, run, condition, initialDelay, pause, heavy);
   }
 
   public PeriodicTask asHeavy() {
-    return new PeriodicTask(name, interval, look, turn, first, afterFailure, true);
+    return new PeriodicTask(name, interval, run, condition, initialDelay, afterFailure, true);
   }
 
   public RunningTask start() {

@@ -15,7 +15,7 @@ public interface RunCondition {
 
   RunCondition ALWAYS = () -> true;
 
-  boolean isMine();
+  boolean isMet();
 
   static RunCondition withKeys(EventStore store) {
     return store.unsealing()::isUnsealed;
@@ -36,6 +36,6 @@ public interface RunCondition {
   /** Like {@link #ofLeader}, but only while unsealed. */
   static RunCondition ofLeaderWithKeys(EventStore store, RaftNode raft) {
     RunCondition leads = ofLeader(store, raft);
-    return () -> leads.isMine() && store.unsealing().isUnsealed();
+    return () -> leads.isMet() && store.unsealing().isUnsealed();
   }
 }

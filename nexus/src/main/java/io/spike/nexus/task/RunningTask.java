@@ -24,7 +24,7 @@ public final class RunningTask {
   private final Thread thread;
   private volatile boolean stopped;
   /** The last logged failure; null if the last run succeeded. */
-  private @Nullable String trouble;
+  private @Nullable String lastFailure;
 
   /** Waits between runs. */
   @FunctionalInterface
@@ -77,7 +77,7 @@ public final class RunningTask {
 
   private void run() {
     try {
-      Duration pause = task.first();
+      Duration pause = task.initialDelay();
       while (!stopped) {
         pauses.pause(pause, woken);
         pause = next();
@@ -90,13 +90,13 @@ public final class RunningTask {
   /** Runs once if the condition holds; returns the pause until the next run. */
   private Duration next() throws InterruptedException {
     try {
-      if (!task.turn().isMine()) {
+      if (!task.condition().isMet()) {
         return task.interval();
       }
-      Duration pause = task.look().look();
-      if (trouble != null) {
+      Duration pause = task.run().run();
+      if (lastFailure != null) {
         LOG.info("{}: recovered", task.name());
-        trouble = null;
+        lastFailure = null;
       }
       return pause;
     } catch (InterruptedException e) {
@@ -105,21 +105,21 @@ public final class RunningTask {
       LOG.debug("{}: waiting for unseal", task.name(), e);
       return task.interval();
     } catch (Exception e) {
-      tell(e);
+      logFailure(e);
       return task.afterFailure();
     }
   }
 
-  private void tell(Exception failure) {
-    String now = failure.getMessage() == null ? failure.toString() : failure.getMessage();
-    if (now.equals(trouble) || stopped) {
+  private void logFailure(Exception failure) {
+    String message = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    if (message.equals(lastFailure) || stopped) {
       LOG.debug("{}: still failing, will retry", task.name(), failure);
     } else if (failure instanceof RuntimeException) {
       // Possibly a bug, so log the stack trace.
-      LOG.warn("{}: failed, will retry: {}", task.name(), now, failure);
+      LOG.warn("{}: failed, will retry: {}", task.name(), message, failure);
     } else {
-      LOG.warn("{}: failed, will retry: {}", task.name(), now);
+      LOG.warn("{}: failed, will retry: {}", task.name(), message);
     }
-    trouble = now;
+    lastFailure = message;
   }
 }

@@ -73,9 +73,9 @@ public final class OperatorClosure {
       // The policies of a sealed tenant cannot be inspected.
       TenantClosedException.requireKeys(record.state());
     }
-    long planted = store.policies().of(tenant).all().stream().filter(policy -> isByOperator(store, policy)).count();
-    if (planted > 0) {
-      throw Failure.badRequest("the tenant has policies that an operator wrote (" + planted
+    long operatorPolicies = store.policies().of(tenant).all().stream().filter(policy -> isByOperator(store, policy)).count();
+    if (operatorPolicies > 0) {
+      throw Failure.badRequest("the tenant has policies that an operator wrote (" + operatorPolicies
           + "), and they would still grant access; the tenant's pilot must review them with 'spike policy list'"
           + " and run 'spike tenant close'");
     }

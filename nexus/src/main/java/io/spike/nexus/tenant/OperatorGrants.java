@@ -34,7 +34,7 @@ import java.util.Optional;
 public final class OperatorGrants implements Authorizer.TenantLookup {
 
   /** The maximum duration of a grant. */
-  public static final Duration LONGEST = Duration.ofHours(24);
+  public static final Duration MAX_DURATION = Duration.ofHours(24);
 
   private static final int SYSTEM = 0;
   private static final int MAX_SHOWN = 100;
@@ -69,8 +69,8 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   @Override
   public boolean isClosedToOperators(String path) {
     LogState state = store.state();
-    return TenantPath.find(path).filter(place -> !place.tenant().isEmpty())
-        .flatMap(place -> store.tenants().number(place.tenant()))
+    return TenantPath.find(path).filter(parsed -> !parsed.tenant().isEmpty())
+        .flatMap(parsed -> store.tenants().number(parsed.tenant()))
         .map(state.tenants()::get).map(Tenant::settings)
         .filter(settings -> settings.is(TenantSetting.CLOSED_TO_OPERATOR)
             && settings.get(TenantSetting.GRANTED_UNTIL) <= Math.max(state.logTime(), Clocks.nanos(clock)))
@@ -78,14 +78,14 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
   }
 
   /** Grants superusers access to a tenant's values for {@code time} from now; zero ends the current grant. */
-  public Result<List<Grant>> give(Call call, String name, String reason, Duration time) throws Exception {
+  public Result<List<Grant>> grantAccess(Call call, String name, String reason, Duration time) throws Exception {
     reader.confirm(call.deadline());
     int number = store.tenants().number(name).orElseThrow(Tenants::unknown);
     long until = time.isZero() ? 0 : Math.max(store.state().logTime(), Clocks.nanos(clock)) + time.toNanos();
     Mutation mutation = Mutation.because(reason, name,
         new TenantEvent.TenantChanged(number, TenantSettings.of(TenantSetting.GRANTED_UNTIL, until)));
     Outcome.Accepted accepted = writer.write(call, call.requestId(), List.of(mutation),
-        view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
+        view -> new Writer.Authorized(SYSTEM, call.permissions().authorize(view)));
     Await.on(store.log().await(accepted.sequence()), call.deadline());
     return new Result<>(grant(store.log().requireEntry(accepted.sequence())).stream().toList(),
         new LogPosition(accepted.clusterEpoch(), accepted.sequence()));
@@ -115,12 +115,12 @@ public final class OperatorGrants implements Authorizer.TenantLookup {
         || !changed.changes().values().containsKey(TenantSetting.GRANTED_UNTIL)) {
       return Optional.empty();
     }
-    Optional<OpenedDescriptor> said = store.history().descriptor(entry.header().sequence());
+    Optional<OpenedDescriptor> descriptor = store.history().descriptor(entry.header().sequence());
     Instant time = Clocks.instant(entry.header().logTime());
     long until = changed.changes().get(TenantSetting.GRANTED_UNTIL);
     return Optional.of(new Grant(new LogPosition(entry.header().clusterEpoch(), entry.header().sequence()), time,
-        until == 0 ? time : Clocks.instant(until), said.map(OpenedDescriptor::actor).orElse(""),
-        said.map(OpenedDescriptor::reason).orElse("")));
+        until == 0 ? time : Clocks.instant(until), descriptor.map(OpenedDescriptor::actor).orElse(""),
+        descriptor.map(OpenedDescriptor::reason).orElse("")));
   }
 
   /** Throws if a superuser tries to open a tenant that is closed to superusers. */

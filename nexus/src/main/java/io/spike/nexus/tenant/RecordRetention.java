@@ -33,13 +33,13 @@ public final class RecordRetention {
    * Changes the retention periods.
    *
    * @param tenant the tenant's name; empty for records that belong to no tenant
-   * @param answers days to retain access records; 0 for no limit
-   * @param denials days to retain denials, likewise
+   * @param accessDays days to retain access records; 0 for no limit
+   * @param denialDays days to retain denials, likewise
    */
-  public Result<RetentionHead> change(Call call, String tenant, int answers, int denials) throws Exception {
+  public Result<RetentionHead> change(Call call, String tenant, int accessDays, int denialDays) throws Exception {
     int number = tenants.existing(call, tenant);
     Result<Long> written = writer.write(call, number,
-        Mutation.of(tenant, new AuditEvent.RetentionChanged(answers, denials)));
+        Mutation.of(tenant, new AuditEvent.RetentionChanged(accessDays, denialDays)));
     Await.on(store.log().await(written.position().sequence()), call.deadline());
     return new Result<>(store.log().retention(number), written.position());
   }

@@ -27,10 +27,10 @@ final class RunningCounts implements AutoCloseable {
   }
 
   /** The result of this scope's running count, starting one if needed. */
-  CompletableFuture<Optional<Mutation>> of(TenantScopes.ScopeId place) {
-    CompletableFuture<Optional<Mutation>> found = running.computeIfAbsent(place,
-        _ -> CompletableFuture.supplyAsync(() -> count.apply(place), counters));
-    return found.whenComplete((_, _) -> running.remove(place, found));
+  CompletableFuture<Optional<Mutation>> of(TenantScopes.ScopeId scope) {
+    CompletableFuture<Optional<Mutation>> found = running.computeIfAbsent(scope,
+        _ -> CompletableFuture.supplyAsync(() -> count.apply(scope), counters));
+    return found.whenComplete((_, _) -> running.remove(scope, found));
   }
 
   @Override

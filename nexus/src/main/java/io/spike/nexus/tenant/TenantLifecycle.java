@@ -49,7 +49,7 @@ public final class TenantLifecycle {
       mutations.add(mutation(TenantEvent.TenantChanged.NEW, name, TenantDescription.NONE, first));
     }
     try {
-      return written(call, name, mutations);
+      return write(call, name, mutations);
     } catch (RefusedException e) {
       throw e.refusal() instanceof Refusal.TenantNameTaken
           ? Failure.of(ErrorCode.ENTITY_EXISTS,
@@ -89,7 +89,7 @@ public final class TenantLifecycle {
     if (!allowed.equals(change) && allowed.settings().values().isEmpty() && !allowed.describes()) {
       return new Result<>(view(state, name), state.position());
     }
-    return written(call, name, List.of(mutation(number, name, store.tenants().describe(record(state, number)), allowed)));
+    return write(call, name, List.of(mutation(number, name, store.tenants().describe(record(state, number)), allowed)));
   }
 
   /** Closes the tenant's values to operators, or opens them; only its own pilot may open them. */
@@ -133,16 +133,16 @@ public final class TenantLifecycle {
   }
 
   /** Sets a state, unless the tenant has it. */
-  public Result<TenantView> set(Call call, String name, TenantSetting state, boolean holds) throws Exception {
+  public Result<TenantView> set(Call call, String name, TenantSetting state, boolean enabled) throws Exception {
     reader.confirm(call.deadline());
-    call.permissions().on(store.state());
+    call.permissions().authorize(store.state());
     Tenant now = record(store.state(), tenants.known(name));
     if (now.state() == Tenant.State.ERASED) {
       throw Failure.of(ErrorCode.TENANT_ERASED, "the tenant was erased");
     }
-    return now.settings().is(state) == holds
+    return now.settings().is(state) == enabled
         ? new Result<>(view(name, now), store.state().position())
-        : change(call, name, TenantChange.of(TenantSettings.of(state, holds ? 1 : 0)));
+        : change(call, name, TenantChange.of(TenantSettings.of(state, enabled ? 1 : 0)));
   }
 
   /**
@@ -155,11 +155,11 @@ public final class TenantLifecycle {
       throw Failure.badRequest("confirm must repeat the tenant name, because erasing a tenant is permanent");
     }
     reader.confirm(call.deadline());
-    call.permissions().on(store.state());
+    call.permissions().authorize(store.state());
     TenantView now = view(store.state(), name);
     return now.record().state() == Tenant.State.ERASED
         ? new Result<>(now, store.state().position())
-        : written(call, name, List.of(Mutation.of(name, new TenantEvent.TenantErased(now.record().number()))));
+        : write(call, name, List.of(Mutation.of(name, new TenantEvent.TenantErased(now.record().number()))));
   }
 
   private static Mutation mutation(int number, String name, TenantDescription old, TenantChange change) {
@@ -171,9 +171,9 @@ public final class TenantLifecycle {
         : Mutation.of(name, changed);
   }
 
-  private Result<TenantView> written(Call call, String name, List<Mutation> mutations) throws Exception {
+  private Result<TenantView> write(Call call, String name, List<Mutation> mutations) throws Exception {
     Outcome.Accepted accepted = writer.write(call.requestId(), mutations, call.deadline(),
-        view -> new Writer.Authorized(SYSTEM, call.permissions().on(view)));
+        view -> new Writer.Authorized(SYSTEM, call.permissions().authorize(view)));
     call.audit().setRecordedByEntry();
     long last = accepted.sequence() + mutations.size() - 1;
     Await.on(store.log().await(last), call.deadline());

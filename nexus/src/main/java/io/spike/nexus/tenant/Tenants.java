@@ -85,7 +85,7 @@ public final class Tenants {
     try {
       Outcome.Accepted created = writer.write(requestId, List.of(new TenantMutation.CreateTenant(name)),
           call.deadline(),
-          view -> new Writer.Authorized(0, call.permissions().on(view)));
+          view -> new Writer.Authorized(0, call.permissions().authorize(view)));
       LOG.info("created a tenant at position {}.{}", created.clusterEpoch(), created.sequence());
       return created.sequence();
     } catch (RefusedException e) {

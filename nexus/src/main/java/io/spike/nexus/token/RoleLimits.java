@@ -14,9 +14,9 @@ record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds) {
   }
 
   /** Limits a requested TTL, where 0 requests the default. */
-  long ttl(long wanted) {
+  long ttl(long requested) {
     long limit = TimeUnit.SECONDS.toNanos(ttlSeconds);
-    return limit == 0 || (wanted > 0 && wanted < limit) ? wanted : limit;
+    return limit == 0 || (requested > 0 && requested < limit) ? requested : limit;
   }
 
   /** The limit for the token's renewals and children, which may have passed. */
@@ -25,7 +25,7 @@ record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds) {
     if (maxTtlSeconds > 0) {
       return Math.min(latest, token.issued() + TimeUnit.SECONDS.toNanos(maxTtlSeconds));
     }
-    return tokenType.equals("service") ? Math.min(latest, token.issued() + Tokens.LATEST.toNanos()) : latest;
+    return tokenType.equals("service") ? Math.min(latest, token.issued() + Tokens.MAX_TTL.toNanos()) : latest;
   }
 
   boolean isBatch() {

@@ -65,7 +65,7 @@ public record Token(SpiffeId id, String tenant, long issued, long until, long la
   }
 
   byte[] encode() {
-    ByteBuffer out = ByteBuffer.allocate(Tokens.LONGEST);
+    ByteBuffer out = ByteBuffer.allocate(Tokens.MAX_LENGTH);
     out.put((byte) (type.format | (login == null ? 0 : WITH_LOGIN))).putLong(issued).putLong(until).putLong(latest)
         .put(Crypto.random(RANDOM));
     put(out, tenant);

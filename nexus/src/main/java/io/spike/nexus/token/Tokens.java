@@ -39,34 +39,34 @@ import org.jspecify.annotations.Nullable;
 public final class Tokens {
 
   /** The maximum TTL, including renewals. */
-  public static final Duration LATEST = Duration.ofHours(24);
+  public static final Duration MAX_TTL = Duration.ofHours(24);
 
   private static final String PREFIX = "s.";
   private static final String EXPIRED = "the token has expired";
   private static final int MAC = 16;
   private static final int SYSTEM = 0;
-  static final int LONGEST = 4096;
+  static final int MAX_LENGTH = 4096;
 
   private final EventStore store;
   private final Reader reader;
   private final Writer writer;
   private final IssuerRegistry issuers;
   private final InstantSource clock;
-  private final Duration life;
+  private final Duration defaultTtl;
 
-  /** @param life the TTL from login or renewal, at most {@link #LATEST} */
+  /** @param defaultTtl the TTL from login or renewal, at most {@link #MAX_TTL} */
   public Tokens(EventStore store, Reader reader, Writer writer, IssuerRegistry issuers, InstantSource clock,
-      Duration life) {
+      Duration defaultTtl) {
     this.store = store;
     this.reader = reader;
     this.writer = writer;
     this.issuers = issuers;
     this.clock = clock;
-    this.life = life;
+    this.defaultTtl = defaultTtl;
   }
 
   /** Whether the text has the format of a token. */
-  public static boolean isOne(String text) {
+  public static boolean isToken(String text) {
     return text.startsWith(PREFIX);
   }
 
@@ -84,25 +84,25 @@ public final class Tokens {
    * The lifetime that is requested for a token. Durations are nanoseconds.
    *
    * @param ttl until it expires unless renewed; 0 for the default, which is also the maximum
-   * @param maxTtl until it expires however often it is renewed; 0 for {@link #LATEST}, which is also the maximum
+   * @param maxTtl until it expires however often it is renewed; 0 for {@link #MAX_TTL}, which is also the maximum
    */
   public record Lifetime(Token.Type type, long ttl, long maxTtl) {}
 
   /**
-   * Issues a token with the identity and restriction of {@code caller}. It can be renewed for {@link #LATEST} at most,
+   * Issues a token with the identity and restriction of {@code caller}. It can be renewed for {@link #MAX_TTL} at most,
    * unless it is a periodic token straight from a login through an issuer, whose removal would revoke it.
    *
    * @param latest a further limit for renewals, in nanoseconds since 1970
    */
-  public Issued issue(Credential caller, Lifetime wanted, long latest) {
+  public Issued issue(Credential caller, Lifetime requested, long latest) {
     long now = Clocks.nanos(clock);
-    boolean unlimited = wanted.maxTtl() == 0 && wanted.type() == Token.Type.PERIODIC
+    boolean unlimited = requested.maxTtl() == 0 && requested.type() == Token.Type.PERIODIC
         && caller.method() == Credential.Method.ISSUER_JWT;
-    long maxTtl = wanted.maxTtl() > 0 ? Math.min(wanted.maxTtl(), LATEST.toNanos()) : LATEST.toNanos();
+    long maxTtl = requested.maxTtl() > 0 ? Math.min(requested.maxTtl(), MAX_TTL.toNanos()) : MAX_TTL.toNanos();
     long end = unlimited ? latest : Math.min(latest, now + maxTtl);
-    long until = Math.min(now + length(wanted.ttl()), end);
-    Token token = new Token(caller.id(), caller.tenant(), now, until, wanted.type() == Token.Type.BATCH ? until : end,
-        wanted.type(), caller.login());
+    long until = Math.min(now + grantedTtl(requested.ttl()), end);
+    Token token = new Token(caller.id(), caller.tenant(), now, until, requested.type() == Token.Type.BATCH ? until : end,
+        requested.type(), caller.login());
     byte[] claims = token.encode();
     byte[] whole = Arrays.copyOf(claims, claims.length + MAC);
     System.arraycopy(store.metadata().tokenMac(claims), 0, whole, claims.length, MAC);
@@ -115,15 +115,15 @@ public final class Tokens {
    * @param parent the caller's token, if it sent one
    * @return empty if {@code parent} is no longer valid
    */
-  public Optional<Issued> create(Credential caller, Optional<String> parent, Lifetime wanted) throws Exception {
+  public Optional<Issued> create(Credential caller, Optional<String> parent, Lifetime requested) throws Exception {
     if (parent.isEmpty()) {
-      return Optional.of(issue(caller, wanted, Token.UNLIMITED));
+      return Optional.of(issue(caller, requested, Token.UNLIMITED));
     }
     Optional<Valid> valid = valid(parent.get());
     if (valid.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(issue(caller, new Lifetime(wanted.type(), valid.get().limits.ttl(wanted.ttl()), wanted.maxTtl()),
+    return Optional.of(issue(caller, new Lifetime(requested.type(), valid.get().limits.ttl(requested.ttl()), requested.maxTtl()),
         requireTimeLeft(valid.get().token)));
   }
 
@@ -136,8 +136,8 @@ public final class Tokens {
   }
 
   /** The TTL granted for a requested TTL, in nanoseconds; 0 requests the default. */
-  public long length(long wanted) {
-    return wanted <= 0 ? life.toNanos() : Math.min(wanted, life.toNanos());
+  public long grantedTtl(long requested) {
+    return requested <= 0 ? defaultTtl.toNanos() : Math.min(requested, defaultTtl.toNanos());
   }
 
   private static String text(byte[] whole) {
@@ -199,8 +199,8 @@ public final class Tokens {
     }
 
     @Override
-    public Optional<String> whyInvalid() throws TenantClosedException {
-      return Tokens.this.whyInvalid(token, lookUp().until);
+    public Optional<String> invalidReason() throws TenantClosedException {
+      return Tokens.this.invalidReason(token, lookUp().until);
     }
 
     @Override
@@ -222,7 +222,7 @@ public final class Tokens {
   }
 
   /** @param stored the expiry that a renewal or revocation has set */
-  private Optional<String> whyInvalid(Token token, Optional<Long> stored) throws TenantClosedException {
+  private Optional<String> invalidReason(Token token, Optional<Long> stored) throws TenantClosedException {
     long until = stored.orElse(token.until());
     if (until <= Clocks.nanos(clock)) {
       return Optional.of(until == 0 ? "the token was revoked" : EXPIRED);
@@ -234,7 +234,7 @@ public final class Tokens {
 
   /** The claims of a token that this cluster issued, valid or not; empty for a non-canonical encoding. */
   public Optional<Token> read(String text) {
-    if (!isOne(text) || text.length() > LONGEST) {
+    if (!isToken(text) || text.length() > MAX_LENGTH) {
       return Optional.empty();
     }
     try {
@@ -254,9 +254,9 @@ public final class Tokens {
   }
 
   /** Why a token that this cluster issued is no longer valid, for the audit log. */
-  public String whyInvalid(String text) throws TenantClosedException {
+  public String invalidReason(String text) throws TenantClosedException {
     Optional<Token> token = read(text);
-    return token.isEmpty() ? EXPIRED : whyInvalid(token.get(), until(hash(text))).orElse(EXPIRED);
+    return token.isEmpty() ? EXPIRED : invalidReason(token.get(), until(hash(text))).orElse(EXPIRED);
   }
 
   /** The TTL that a token was created with, nanoseconds; 0 for any other text. */
@@ -268,11 +268,11 @@ public final class Tokens {
     return store.metadata().find(SYSTEM, TokenExpiry.name(hash)).map(Tokens::until);
   }
 
-  private static long until(StoredMetadata.Versioned note) {
+  private static long until(StoredMetadata.Versioned stored) {
     try {
-      return TokenExpiry.decode(note.text()).until();
+      return TokenExpiry.decode(stored.text()).until();
     } catch (DecryptionException e) {
-      throw new IllegalStateException("metadata in entry " + note.sequence() + ": " + e.getMessage(), e);
+      throw new IllegalStateException("metadata in entry " + stored.sequence() + ": " + e.getMessage(), e);
     }
   }
 
@@ -283,9 +283,9 @@ public final class Tokens {
   /**
    * Renews a token, within its maximum TTL and the current limits of its role; empty if it is no longer valid.
    *
-   * @param wanted the new TTL, nanoseconds; 0 for the one that it was created with, which a periodic token always gets
+   * @param requested the new TTL, nanoseconds; 0 for the one that it was created with, which a periodic token always gets
    */
-  public Optional<Token> renew(Call call, String text, long wanted) throws Exception {
+  public Optional<Token> renew(Call call, String text, long requested) throws Exception {
     Optional<Valid> valid = valid(text);
     if (valid.isEmpty()) {
       return Optional.empty();
@@ -298,8 +298,8 @@ public final class Tokens {
     if (limits.isBatch()) {
       throw Failure.badRequest("the token's role allows only batch tokens, which cannot be renewed; log in again");
     }
-    long ttl = wanted == 0 || token.type() == Token.Type.PERIODIC ? creationTtl(text) : wanted;
-    long until = Math.min(Clocks.nanos(clock) + length(limits.ttl(ttl)), requireTimeLeft(token));
+    long ttl = requested == 0 || token.type() == Token.Type.PERIODIC ? creationTtl(text) : requested;
+    long until = Math.min(Clocks.nanos(clock) + grantedTtl(limits.ttl(ttl)), requireTimeLeft(token));
     return write(call, text, until) ? Optional.of(token.withUntil(until)) : Optional.empty();
   }
 

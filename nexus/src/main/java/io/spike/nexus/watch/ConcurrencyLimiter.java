@@ -12,7 +12,7 @@ public final class ConcurrencyLimiter {
   private final int max;
   private final int maxPerCaller;
   private final Map<String, Integer> callers = new HashMap<>();
-  private int taken;
+  private int active;
 
   /** @param what the limited resource, in the plural, for error messages */
   public ConcurrencyLimiter(String what, int max, int maxPerCaller) {
@@ -22,8 +22,8 @@ public final class ConcurrencyLimiter {
   }
 
   /** Takes a slot or rejects immediately. */
-  public synchronized void take(String caller) throws Failure {
-    if (taken >= max) {
+  public synchronized void acquire(String caller) throws Failure {
+    if (active >= max) {
       throw Failure.notReady(Reason.OVERLOADED,
           "this node has reached its limit of " + max + " " + what + "; retry, or use another node");
     }
@@ -31,12 +31,12 @@ public final class ConcurrencyLimiter {
       throw Failure.notReady(Reason.OVERLOADED,
           "this identity has reached its limit of " + maxPerCaller + " " + what + " on this node");
     }
-    taken++;
+    active++;
     callers.merge(caller, 1, Integer::sum);
   }
 
-  public synchronized void leave(String caller) {
-    taken--;
+  public synchronized void release(String caller) {
+    active--;
     callers.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
   }
 }

@@ -150,7 +150,7 @@ final class ExpirySchedule {
       pending.clear();
       byPath.clear();
       permissions = -1;
-      horizon = now() + Watches.LIFE;
+      horizon = now() + Watches.MAX_DURATION_NANOS;
     }
     LogState state = store.state();
     if (state.permissions() == permissions) {
@@ -166,10 +166,10 @@ final class ExpirySchedule {
       }
       boolean wasOpen = store.keys().isOpen(tenant);
       Set<String> known = before == null ? Set.of() : before.paths;
-      int room = maxSecrets + known.size() - loaded.values().stream().mapToInt(each -> each.paths.size()).sum();
-      Set<String> paths = candidates(snapshot, tenant, isOpen).limit(room + 1L)
+      int remaining = maxSecrets + known.size() - loaded.values().stream().mapToInt(each -> each.paths.size()).sum();
+      Set<String> paths = candidates(snapshot, tenant, isOpen).limit(remaining + 1L)
           .collect(Collectors.toCollection(HashSet::new));
-      if (paths.size() > room) {
+      if (paths.size() > remaining) {
         throw Failure.badRequest("a watch that includes expiry can cover at most " + maxSecrets
             + " secrets with metadata or a default lifetime; watch a narrower path");
       }
@@ -204,20 +204,20 @@ final class ExpirySchedule {
     if (name.isEmpty() || !start.startsWith(prefix) || !isOpen.test(tenant) || !mayReadWithin(tenant, start)) {
       return Stream.of();
     }
-    Predicate<String> wanted = path -> Watch.covers(watched, path) && TenantPath.parse(path).tenant().equals(name.get())
+    Predicate<String> isWatched = path -> Watch.covers(watched, path) && TenantPath.parse(path).tenant().equals(name.get())
         && mayRead(path);
-    if (!store.secrets().anyPath(start, wanted)) {
+    if (!store.secrets().anyPath(start, isWatched)) {
       return Stream.of();
     }
     return (mayExpire(tenant, () -> snapshot.defaults(tenant).mayExpire())
         ? store.secrets().paths(start, store.state()).stream()
-        : store.metadata().paths(tenant, start.substring(root.length())).stream().map(root::concat)).filter(wanted);
+        : store.metadata().paths(tenant, start.substring(root.length())).stream().map(root::concat)).filter(isWatched);
   }
 
   /** Avoids listing the names in a tenant where no policy lets the caller read anything. */
-  private boolean mayReadWithin(int tenant, String place) {
+  private boolean mayReadWithin(int tenant, String prefix) {
     return !call.principal().isAuthorizedByPolicies() || IntStream.of(SYSTEM, tenant)
-        .anyMatch(owner -> store.policies().of(owner).allowsWithin(call.principal().toString(), place, Permission.READ));
+        .anyMatch(owner -> store.policies().of(owner).allowsWithin(call.principal().toString(), prefix, Permission.READ));
   }
 
   /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */

@@ -28,11 +28,11 @@ import org.slf4j.LoggerFactory;
 final class OpenedChanges {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenedChanges.class);
-  private static final int KEPT = 1 << 12;
+  private static final int CACHE_SIZE = 1 << 12;
 
   private final EventStore store;
   private final MetadataReader metadata;
-  private final AtomicReferenceArray<@Nullable Opened> kept = new AtomicReferenceArray<>(KEPT);
+  private final AtomicReferenceArray<@Nullable Opened> cache = new AtomicReferenceArray<>(CACHE_SIZE);
 
   /**
    * A decrypted entry.
@@ -54,25 +54,25 @@ final class OpenedChanges {
 
   /** The entry at {@code sequence}, which exists. Throws {@link SealedException} while the store is sealed. */
   Opened at(long sequence) {
-    int slot = (int) (sequence % KEPT);
-    Opened there = kept.get(slot);
-    if (there == null || there.sequence != sequence) {
-      there = open(store.log().requireEntry(sequence));
-      if (!there.closed) {
-        kept.set(slot, there);
+    int slot = (int) (sequence % CACHE_SIZE);
+    Opened cached = cache.get(slot);
+    if (cached == null || cached.sequence != sequence) {
+      cached = open(store.log().requireEntry(sequence));
+      if (!cached.closed) {
+        cache.set(slot, cached);
       }
     }
     if (!store.unsealing().isUnsealed()) {
       forget();
       throw new SealedException("the store is sealed");
     }
-    return there;
+    return cached;
   }
 
   /** Clears the cache: names must not outlive the keys. */
   private void forget() {
-    for (int i = 0; i < KEPT; i++) {
-      kept.set(i, null);
+    for (int i = 0; i < CACHE_SIZE; i++) {
+      cache.set(i, null);
     }
   }
 

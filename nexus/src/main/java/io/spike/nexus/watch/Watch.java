@@ -41,19 +41,19 @@ public final class Watch implements AutoCloseable {
   /** Entries between clock checks. */
   private static final int STRIDE = 1000;
   /** Nanoseconds between checks for a tenant's missing keys, whose arrival no entry signals. */
-  private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long KEY_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  private final Watches all;
+  private final Watches watches;
   private final EventStore store;
   private final OpenedChanges changes;
   private final Call call;
   private final String path;
   /** The common prefix of all paths that the caller may see. */
-  private final String place;
+  private final String visiblePrefix;
   private final boolean withMetadata;
   /** Null unless the caller asked for expiries. */
   private final @Nullable ExpirySchedule expiries;
-  private final long begun = System.nanoTime();
+  private final long startNanos = System.nanoTime();
   private final AtomicBoolean closed = new AtomicBoolean();
   private long at;
   private boolean first = true;
@@ -62,11 +62,11 @@ public final class Watch implements AutoCloseable {
   private boolean denied;
   private boolean overLimit;
 
-  Watch(Watches all, EventStore store, OpenedChanges changes, Call call, String path, long at, boolean withMetadata,
+  Watch(Watches watches, EventStore store, OpenedChanges changes, Call call, String path, long at, boolean withMetadata,
       @Nullable ExpirySchedule expiries) {
     this.withMetadata = withMetadata;
     this.expiries = expiries;
-    this.all = all;
+    this.watches = watches;
     this.store = store;
     this.changes = changes;
     this.call = call;
@@ -74,7 +74,7 @@ public final class Watch implements AutoCloseable {
     String below = path.isEmpty() || path.endsWith("/") ? path : path + "/";
     String own = call.principal().scope().map(Scope::root)
         .orElse(call.principal().restriction().isEmpty() ? "" : "tenants/" + call.principal().restriction() + "/");
-    this.place = below.startsWith(own) ? below : own;
+    this.visiblePrefix = below.startsWith(own) ? below : own;
     this.at = at;
   }
 
@@ -90,10 +90,10 @@ public final class Watch implements AutoCloseable {
     if (first) {
       // The first line confirms the watch and gives its starting position.
       first = false;
-      return List.of(mark());
+      return List.of(heartbeat());
     }
     long since = System.nanoTime();
-    while (!closed.get() && !denied && !overLimit && System.nanoTime() - begun < Watches.LIFE) {
+    while (!closed.get() && !denied && !overLimit && System.nanoTime() - startNanos < Watches.MAX_DURATION_NANOS) {
       boolean lacksKeys = false;
       try {
         List<WatchLine> found = revoked ? List.of() : walk();
@@ -122,13 +122,13 @@ public final class Watch implements AutoCloseable {
           return List.of();
         }
       }
-      long timeout = Watches.SILENCE - (System.nanoTime() - since);
+      long timeout = Watches.HEARTBEAT_NANOS - (System.nanoTime() - since);
       if (timeout <= 0) {
-        return List.of(mark());
+        return List.of(heartbeat());
       }
       if (!(lacksKeys
-          ? all.await(Long.MAX_VALUE, Math.min(timeout, LOOK))
-          : all.await(at, Math.min(timeout, expiries == null ? timeout : expiries.untilNext())))) {
+          ? watches.await(Long.MAX_VALUE, Math.min(timeout, KEY_POLL_NANOS))
+          : watches.await(at, Math.min(timeout, expiries == null ? timeout : expiries.untilNext())))) {
         return List.of();
       }
     }
@@ -148,10 +148,10 @@ public final class Watch implements AutoCloseable {
   /** The tenant that contains everything the caller may see; empty if there may be several. */
   private Optional<String> tenant() {
     // Append a character so that a prefix that ends at the tenant's name parses as a path in that tenant.
-    return place.isEmpty() ? Optional.empty() : TenantPath.find(place + "-").map(TenantPath::tenant);
+    return visiblePrefix.isEmpty() ? Optional.empty() : TenantPath.find(visiblePrefix + "-").map(TenantPath::tenant);
   }
 
-  private Change mark() {
+  private Change heartbeat() {
     return expiries == null
         ? Change.none(position())
         : new Change(position(), Clocks.instant(expiries.reported()), "", "", "", "", List.of());
@@ -163,7 +163,7 @@ public final class Watch implements AutoCloseable {
 
   /** Ends the watch with a denial if, after catching up, the caller can read nothing. Returns once that is recorded. */
   private void authorize() throws Exception {
-    all.confirm();
+    watches.confirm();
     if (!mayReadAny()) {
       try {
         call.permissions().deny("no policy allows read any more since entry " + position());
@@ -179,7 +179,7 @@ public final class Watch implements AutoCloseable {
     return store.policies().allowsWithin(call.principal().toString(), path, Permission.READ);
   }
 
-  private boolean gaveSomething(PolicySet ended) {
+  private boolean grantedAccess(PolicySet ended) {
     return call.principal().isAuthorizedByPolicies()
         && ended.allowsWithin(call.principal().toString(), path, Permission.READ);
   }
@@ -199,29 +199,29 @@ public final class Watch implements AutoCloseable {
     }
     if (!found.isEmpty() && found.getLast() instanceof Change last && last.kind().equals(Change.EXPIRED)) {
       // Lets the caller resume without receiving these again.
-      found.add(mark());
+      found.add(heartbeat());
     }
     return found;
   }
 
   private void walk(List<WatchLine> found) throws Failure {
     LogState state = store.state();
-    for (int looked = 0; !revoked && at < state.sequence() && found.size() < MAX && looked < STRIDE; looked++) {
+    for (int scanned = 0; !revoked && at < state.sequence() && found.size() < MAX && scanned < STRIDE; scanned++) {
       OpenedChanges.Opened entry = changes.at(at + 1);
       if (expiries != null && !reportExpiries(expiries, entry.time(), found)) {
         return;
       }
-      Optional<Change> wanted = entry.change().filter(this::isWanted);
-      Optional<Change> told = wanted.filter(change -> mayKnow(change, store.state()));
-      if (told.isEmpty() && (entry.closed() || wanted.isPresent()) && isHeldUpBy(entry.tenant())) {
+      Optional<Change> matching = entry.change().filter(this::isWatched);
+      Optional<Change> visible = matching.filter(change -> maySee(change, store.state()));
+      if (visible.isEmpty() && (entry.closed() || matching.isPresent()) && isBlockedBy(entry.tenant())) {
         throw new SealedException("entry " + (at + 1) + " belongs to an unavailable tenant");
       }
-      revoked = entry.ended().filter(this::gaveSomething).isPresent() && !mayReadAny();
+      revoked = entry.ended().filter(this::grantedAccess).isPresent() && !mayReadAny();
       if (expiries != null) {
         expiries.advance(entry);
       }
       at++;
-      told.ifPresent(found::add);
+      visible.ifPresent(found::add);
     }
     if (expiries != null && !revoked && at == store.state().sequence()) {
       reportExpiries(expiries, expiries.now(), found);
@@ -237,9 +237,9 @@ public final class Watch implements AutoCloseable {
       }
       Change change = new Change(position(), Clocks.instant(due.time()), Change.EXPIRED, due.path(), "", "",
           due.versions());
-      if (mayKnow(change, store.state())) {
+      if (maySee(change, store.state())) {
         found.add(change);
-      } else if (isHeldUpBy(due.tenant())) {
+      } else if (isBlockedBy(due.tenant())) {
         throw new SealedException("a version has expired in a tenant that is not serving");
       }
       schedule.remove(due);
@@ -250,7 +250,7 @@ public final class Watch implements AutoCloseable {
   /** Whether a tenant's secrets can be read now; throws if the watch must wait for them. */
   private boolean isOpen(int tenant) {
     boolean open = store.keys().isOpen(tenant);
-    if (!open && isHeldUpBy(tenant)) {
+    if (!open && isBlockedBy(tenant)) {
       throw new SealedException("the keys of a watched tenant are not available");
     }
     return open;
@@ -268,34 +268,34 @@ public final class Watch implements AutoCloseable {
   }
 
   /** Rejects a watch that could send nothing now, so that a later retry misses nothing. */
-  void requireTelling() throws Failure {
+  void requireTenantAvailable() throws Failure {
     if (isTenantUnavailable()) {
       throw Failure.notReady(Reason.SEALED, "the watched tenant is currently unavailable");
     }
   }
 
   private boolean isTenantUnavailable() {
-    return tenant().flatMap(store.tenants()::number).filter(this::isHeldUpBy).isPresent();
+    return tenant().flatMap(store.tenants()::number).filter(this::isBlockedBy).isPresent();
   }
 
   /**
    * Whether a tenant's changes cannot be sent now but may have to be later. A multi-tenant watch skips suspended and
    * sealed tenants.
    */
-  private boolean isHeldUpBy(int number) {
+  private boolean isBlockedBy(int number) {
     Tenant tenant = store.state().tenants().get(number);
     if (tenant == null || tenant.state() == Tenant.State.ERASED) {
       return false;
     }
     String root = "tenants/" + store.tenants().name(number).orElse("") + "/";
-    boolean inside = place.startsWith(root);
+    boolean inside = visiblePrefix.startsWith(root);
     return store.keys().isOpen(number)
         ? inside && tenant.state() != Tenant.State.ACTIVE
             && (!call.principal().isAuthorizedByPolicies() || mayReadAny())
-        : inside || root.startsWith(place) && !tenant.isWithoutKeys();
+        : inside || root.startsWith(visiblePrefix) && !tenant.isWithoutKeys();
   }
 
-  private boolean isWanted(Change change) {
+  private boolean isWatched(Change change) {
     return covers(path, change.path()) && (withMetadata || !change.kind().equals(Change.METADATA_CHANGED));
   }
 
@@ -304,22 +304,22 @@ public final class Watch implements AutoCloseable {
     return path.isEmpty() || secret.equals(path) || secret.startsWith(path.endsWith("/") ? path : path + "/");
   }
 
-  private boolean mayKnow(Change change, LogState state) {
+  private boolean maySee(Change change, LogState state) {
     if (!change.path().isEmpty()) {
-      return call.permissions().allow(Operation.SECRET_METADATA, change.path(), state);
+      return call.permissions().allows(Operation.SECRET_METADATA, change.path(), state);
     }
     Optional<Scope> scope = call.principal().scope();
     boolean own = change.tenant().equals(scope.map(Scope::tenant).orElse(""))
-        && scope.filter(Scope::isPart).isEmpty();
-    return own && call.permissions().allow(Operation.POLICY_GET, ReservedPaths.ACL, state)
-        || (own || scope.isEmpty()) && call.permissions().allow(Operation.LOG_READ, Routes.AUDIT_LOG, state);
+        && scope.filter(Scope::isNested).isEmpty();
+    return own && call.permissions().allows(Operation.POLICY_GET, ReservedPaths.ACL, state)
+        || (own || scope.isEmpty()) && call.permissions().allows(Operation.LOG_READ, Routes.AUDIT_LOG, state);
   }
 
   /** Releases the watch's slot. Idempotent. */
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
-      all.ended(call.principal().toString());
+      watches.ended(call.principal().toString());
     }
   }
 }

@@ -34,19 +34,19 @@ public final class Watches implements AutoCloseable {
   public static final int MAX_EXPIRING_SECRETS = 10_000;
 
   /** Wakeups are batched, because entries arrive by the thousand. */
-  private static final Duration GATHERED = Duration.ofMillis(5);
+  private static final Duration WAKEUP_DELAY = Duration.ofMillis(5);
 
   private final EventStore store;
   private final Reader reader;
   private final MetadataReader metadata;
   private final int maxExpiringSecrets;
   private final OpenedChanges changes;
-  private final RunningTask telling;
+  private final RunningTask notifier;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition grown = lock.newCondition();
-  private final ConcurrencyLimiter places = new ConcurrencyLimiter("watches", MAX, MAX_PER_CALLER);
+  private final ConcurrencyLimiter limiter = new ConcurrencyLimiter("watches", MAX, MAX_PER_CALLER);
   /** The sequence number up to which watches were woken; confined to the notifying thread. */
-  private long told;
+  private long notified;
   private boolean closed;
 
   /**
@@ -61,7 +61,7 @@ public final class Watches implements AutoCloseable {
     this.reader = reader;
     this.changes = new OpenedChanges(store, metadata);
     this.metadata = metadata;
-    this.telling = PeriodicTask.of("watches", GATHERED, this::tell).start();
+    this.notifier = PeriodicTask.of("watches", WAKEUP_DELAY, this::notifyWatches).start();
   }
 
   /** Kinds of change that a caller must ask for, because released clients do not expect them. */
@@ -95,8 +95,8 @@ public final class Watches implements AutoCloseable {
         : null;
     Watch watch = new Watch(this, store, changes, call, path, begin.sequence(), include.contains(Include.METADATA),
         expiries);
-    watch.requireTelling();
-    places.take(call.principal().toString());
+    watch.requireTenantAvailable();
+    limiter.acquire(call.principal().toString());
     try {
       watch.loadExpiries();
     } catch (Failure | RuntimeException e) {
@@ -107,7 +107,7 @@ public final class Watches implements AutoCloseable {
   }
 
   void ended(String caller) {
-    places.leave(caller);
+    limiter.release(caller);
   }
 
   /** Returns once this node knows every permission granted earlier through any node. */
@@ -130,11 +130,11 @@ public final class Watches implements AutoCloseable {
   }
 
   /** One thread waits for the log, instead of one for each watch. */
-  private Duration tell() throws Exception {
-    Await.on(store.log().await(told + 1));
-    told = store.state().sequence();
+  private Duration notifyWatches() throws Exception {
+    Await.on(store.log().await(notified + 1));
+    notified = store.state().sequence();
     wake();
-    return GATHERED;
+    return WAKEUP_DELAY;
   }
 
   private void wake() {
@@ -156,11 +156,11 @@ public final class Watches implements AutoCloseable {
     } finally {
       lock.unlock();
     }
-    telling.stop();
+    notifier.stop();
   }
 
   /** The heartbeat interval in nanoseconds; shorter than the idle timeouts of servers and proxies. */
-  static final long SILENCE = TimeUnit.SECONDS.toNanos(10);
+  static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(10);
   /** The maximum duration of a watch in nanoseconds; the caller then authenticates again. */
-  static final long LIFE = TimeUnit.MINUTES.toNanos(5);
+  static final long MAX_DURATION_NANOS = TimeUnit.MINUTES.toNanos(5);
 }

@@ -39,7 +39,7 @@ class AuthorizerTest {
   private static @Nullable Permission requiredPermission(Operation operation) {
     return switch (operation) {
       case SECRET_PUT -> Permission.PUT;
-      case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_TERMS, TENANT_TERMS, POLICY_PUT,
+      case SECRET_DELETE, SECRET_UNDELETE, SECRET_DESTROY, SECRET_METADATA_UPDATE, TENANT_DEFAULTS_UPDATE, POLICY_PUT,
           POLICY_DELETE ->
         Permission.WRITE;
       case SECRET_GET, SECRET_SUBKEYS, SECRET_METADATA, POLICY_GET, POLICY_HISTORY, POLICY_EXPLAIN -> Permission.READ;
@@ -51,11 +51,11 @@ class AuthorizerTest {
           OPERATOR_RESTORE,
           MEMBERS_CHANGE, OPERATOR_TRANSFER,
           CLUSTER_READ, CHECKPOINT_READ, ENTRY_PROVE, LOG_READ, AUDIT_QUERY,
-          BACKUP_SAVE, BACKUP_RESTORE, HEALTH_READ, SECRET_NAMES, OFFER_READ, WATCH, LOGIN, TOKEN_CHANGE,
+          BACKUP_SAVE, BACKUP_RESTORE, HEALTH_READ, SECRET_NAMES, CAPABILITIES_READ, WATCH, LOGIN, TOKEN_CHANGE,
           LOGIN_OPTIONS, ISSUER_PUT, ISSUER_GET, ISSUER_LIST, ISSUER_DELETE, MOUNT_CHANGE, MOUNT_LIST,
           TENANT_CREATE, TENANT_GET, TENANT_LIST, TENANT_UPDATE, TENANT_SUSPEND, TENANT_RESUME,
           TENANT_CLOSE, TENANT_OPEN, TENANT_BREAK_GLASS, TENANT_GRANTS, TENANT_RESTORE,
-          TENANT_PART_UPDATE, TENANT_PART_LIST,
+          SCOPE_UPDATE, SCOPE_LIST,
           TENANT_EXPORT, TENANT_IMPORT,
           TENANT_HOLD_KEY, TENANT_RETURN_KEY, TENANT_SHARD,
           TENANT_SEAL, TENANT_UNSEAL, TENANT_ERASE ->
@@ -65,7 +65,7 @@ class AuthorizerTest {
 
   private static boolean targetsOneSecret(Operation operation) {
     return EnumSet.of(Operation.SECRET_PUT, Operation.SECRET_GET, Operation.SECRET_DELETE, Operation.SECRET_UNDELETE,
-        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_TERMS, Operation.SECRET_SUBKEYS)
+        Operation.SECRET_DESTROY, Operation.SECRET_METADATA, Operation.SECRET_METADATA_UPDATE, Operation.SECRET_SUBKEYS)
         .contains(operation);
   }
 
@@ -100,7 +100,7 @@ class AuthorizerTest {
   /** Operations that anyone may start. Listings and watches authorize each name individually. */
   private static boolean isOpenToAll(Operation operation) {
     return operation == Operation.HEALTH_READ || operation == Operation.CHECKPOINT_READ
-        || operation == Operation.SECRET_NAMES || operation == Operation.OFFER_READ
+        || operation == Operation.SECRET_NAMES || operation == Operation.CAPABILITIES_READ
         || operation == Operation.WATCH
         || operation == Operation.LOGIN || operation == Operation.TOKEN_CHANGE
         || operation == Operation.LOGIN_OPTIONS;
@@ -109,7 +109,7 @@ class AuthorizerTest {
   /** The read-only operations of auditors. */
   private static boolean isAudit(Operation operation) {
     return EnumSet.of(Operation.LOG_READ, Operation.ENTRY_PROVE, Operation.AUDIT_QUERY, Operation.TENANT_GET,
-        Operation.TENANT_GRANTS, Operation.TENANT_PART_LIST, Operation.ISSUER_GET, Operation.ISSUER_LIST,
+        Operation.TENANT_GRANTS, Operation.SCOPE_LIST, Operation.ISSUER_GET, Operation.ISSUER_LIST,
         Operation.MOUNT_LIST)
         .contains(operation);
   }
@@ -128,7 +128,7 @@ class AuthorizerTest {
     }
     if (EnumSet.of(Operation.TENANT_CLOSE, Operation.TENANT_OPEN, Operation.TENANT_SEAL, Operation.TENANT_HOLD_KEY,
         Operation.TENANT_RETURN_KEY, Operation.TENANT_SHARD, Operation.TENANT_RESTORE, Operation.TENANT_EXPORT,
-        Operation.TENANT_PART_UPDATE, Operation.ISSUER_PUT, Operation.ISSUER_DELETE, Operation.MOUNT_CHANGE)
+        Operation.SCOPE_UPDATE, Operation.ISSUER_PUT, Operation.ISSUER_DELETE, Operation.MOUNT_CHANGE)
         .contains(operation)) {
       return !scope.auditor();
     }
@@ -264,7 +264,7 @@ class AuthorizerTest {
             boolean allowedForTenant = authorizer.authorize(new Access(whole, operation, resource),
                 LogState.EMPTY) instanceof AuthorizationDecision.Allowed;
             assertThat(allowed && !allowedForTenant).as("%s of %s", operation, resource).isFalse();
-            if (operation.isOfOneSecret()) {
+            if (operation.targetsOneSecret()) {
               assertThat(allowed).isEqualTo(allowedForTenant && resource.equals("tenants/pepsi/db/creds"));
             } else if (resource.equals(ReservedPaths.CIPHER) && isCipherOperation(operation)) {
               assertThat(allowed).isFalse();

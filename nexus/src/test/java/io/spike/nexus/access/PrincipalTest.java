@@ -91,8 +91,8 @@ class PrincipalTest {
   @Test
   void scopeTenantIsFirstSegment() {
     assertThat(new Scope("tenants/acme/team-a", false).tenant()).isEqualTo("acme");
-    assertThat(new Scope("tenants/acme/team-a", false).inner()).isEqualTo("team-a/");
-    assertThat(new Scope("tenants/acme", false).inner()).isEmpty();
+    assertThat(new Scope("tenants/acme/team-a", false).prefixInTenant()).isEqualTo("team-a/");
+    assertThat(new Scope("tenants/acme", false).prefixInTenant()).isEmpty();
     assertThat(new Scope("tenants/acme", true)).hasToString("scope tenants/acme/role/auditor");
   }
 }

@@ -33,13 +33,13 @@ class DenialWindowsTest {
     }
     assertThat(windows.admit(denial("b", 5 * SECOND))).isTrue();
 
-    assertThat(windows.takeFolds(5 * SECOND + 30)).singleElement().satisfies(fold -> {
+    assertThat(windows.takeAggregates(5 * SECOND + 30)).singleElement().satisfies(fold -> {
       assertThat(fold.count()).isEqualTo(15);
       assertThat(fold.first()).isEqualTo(5 * SECOND + 10);
       assertThat(fold.last()).isEqualTo(5 * SECOND + 24);
-      assertThat(fold.denied()).isEqualTo("request" + (5 * SECOND + 24));
+      assertThat(fold.deniedRequestId()).isEqualTo("request" + (5 * SECOND + 24));
     });
-    assertThat(windows.takeFolds(5 * SECOND + 30)).isEmpty();
+    assertThat(windows.takeAggregates(5 * SECOND + 30)).isEmpty();
   }
 
   @Test
@@ -54,7 +54,7 @@ class DenialWindowsTest {
   void limitStillResetsAfterClockIsSetBack() {
     windows.admit(denial("a", 7200 * SECOND));
 
-    for (int second = 1; second <= 2 * DenialWindows.SINGLE; second++) {
+    for (int second = 1; second <= 2 * DenialWindows.MAX_INDIVIDUAL; second++) {
       assertThat(windows.admit(denial("a", second * SECOND))).isTrue();
     }
   }
@@ -64,10 +64,10 @@ class DenialWindowsTest {
     for (int i = 0; i < 12; i++) {
       windows.admit(denial("a", SECOND + i));
     }
-    windows.takeFolds(SECOND + 20).forEach(windows::putBack);
+    windows.takeAggregates(SECOND + 20).forEach(windows::putBack);
     windows.admit(denial("a", SECOND + 30));
 
-    assertThat(windows.takeFolds(SECOND + 40)).singleElement().satisfies(fold -> {
+    assertThat(windows.takeAggregates(SECOND + 40)).singleElement().satisfies(fold -> {
       assertThat(fold.count()).isEqualTo(3);
       assertThat(fold.first()).isEqualTo(SECOND + 10);
       assertThat(fold.last()).isEqualTo(SECOND + 30);
@@ -86,7 +86,7 @@ class DenialWindowsTest {
     });
 
     assertThat(tried).as("the flush stops at the first failure").hasSize(2);
-    assertThat(windows.takeFolds(SECOND)).extracting(fold -> fold.caller().spiffeId()).hasSize(2)
+    assertThat(windows.takeAggregates(SECOND)).extracting(fold -> fold.caller().spiffeId()).hasSize(2)
         .doesNotContain(tried.getFirst());
   }
 
@@ -98,10 +98,10 @@ class DenialWindowsTest {
       windows.putBack(each);
     }
 
-    assertThat(windows.takeFolds(9 * SECOND)).singleElement().satisfies(fold -> {
+    assertThat(windows.takeAggregates(9 * SECOND)).singleElement().satisfies(fold -> {
       assertThat(fold.count()).isEqualTo(3);
       assertThat(fold.first()).isEqualTo(SECOND);
-      assertThat(fold.denied()).isEqualTo("request" + (SECOND + 2));
+      assertThat(fold.deniedRequestId()).isEqualTo("request" + (SECOND + 2));
     });
   }
 
@@ -113,12 +113,12 @@ class DenialWindowsTest {
     for (int i = 0; i < 50; i++) {
       assertThat(windows.admit(denial("late" + i, SECOND))).isFalse();
     }
-    assertThat(windows.takeFolds(SECOND)).singleElement().satisfies(fold -> {
+    assertThat(windows.takeAggregates(SECOND)).singleElement().satisfies(fold -> {
       assertThat(fold.count()).isEqualTo(50);
       assertThat(fold.caller().spiffeId()).isEqualTo("spiffe://spike.ist/spike/nexus");
-      assertThat(List.of(fold.operation(), fold.resource(), fold.denied())).containsExactly(Denial.OVERFLOW, "", "");
+      assertThat(List.of(fold.operation(), fold.resource(), fold.deniedRequestId())).containsExactly(Denial.OVERFLOW, "", "");
     });
-    windows.takeFolds(3 * SECOND);
+    windows.takeAggregates(3 * SECOND);
     assertThat(windows.admit(denial("late", 3 * SECOND))).isTrue();
   }
 
@@ -130,7 +130,7 @@ class DenialWindowsTest {
     windows.putBack(denial("a", "secret put", "tenants/acme/db"));
     windows.putBack(denial("a", "secret get", "tenants/globex/db"));
 
-    assertThat(windows.takeFolds(SECOND)).extracting(Denial::operation, Denial::resource, Denial::count)
+    assertThat(windows.takeAggregates(SECOND)).extracting(Denial::operation, Denial::resource, Denial::count)
         .containsExactly(tuple("secret get", "tenants/acme/db", 3), tuple("secret put", "tenants/acme/db", 1),
             tuple("secret get", "tenants/globex/db", 1));
   }
@@ -143,13 +143,13 @@ class DenialWindowsTest {
     windows.putBack(denial("a", "secret get", "tenants/acme/0"));
     windows.putBack(denial("a", "secret put", "tenants/globex/db"));
     windows.putBack(denial("a", "secret put", "db"));
-    List<Denial> folds = windows.folds();
+    List<Denial> folds = windows.aggregates();
 
     assertThat(folds.getFirst().count()).isEqualTo(2);
-    assertThat(folds).filteredOn(Denial::isOverflow).extracting(Denial::resource, Denial::count, Denial::denied)
+    assertThat(folds).filteredOn(Denial::isOverflow).extracting(Denial::resource, Denial::count, Denial::deniedRequestId)
         .containsExactly(tuple("tenants/acme/", 5, ""), tuple("tenants/globex/", 1, ""), tuple("", 1, ""));
     windows.flush(SECOND, _ -> false);
-    assertThat(windows.folds()).as("the same IDs, so that a retry is recorded once").isEqualTo(folds);
+    assertThat(windows.aggregates()).as("the same IDs, so that a retry is recorded once").isEqualTo(folds);
   }
 
   @Test
@@ -162,7 +162,7 @@ class DenialWindowsTest {
     }
     windows.flush(SECOND, _ -> false);
 
-    assertThat(windows.folds()).filteredOn(fold -> fold.resource().isEmpty())
+    assertThat(windows.aggregates()).filteredOn(fold -> fold.resource().isEmpty())
         .extracting(fold -> fold.caller().policy(), Denial::count)
         .containsExactly(tuple(Overflows.OUTSIDE_TENANTS, 3), tuple(Overflows.ANY_TENANT, 2));
   }
@@ -173,7 +173,7 @@ class DenialWindowsTest {
       windows.putBack(denial("a", "secret get", "db/" + i).presentedBy("b"));
     }
 
-    assertThat(windows.folds()).filteredOn(Denial::isOverflow)
+    assertThat(windows.aggregates()).filteredOn(Denial::isOverflow)
         .extracting(fold -> fold.caller().spiffeId(), fold -> fold.caller().presenter(), Denial::count)
         .containsExactly(tuple("a", "b", 3));
   }
@@ -185,11 +185,11 @@ class DenialWindowsTest {
       admitted += windows.admit(denial("a", "secret get", "db").withLogin("idp:user" + i)) ? 1 : 0;
     }
 
-    assertThat(admitted).isEqualTo(DenialWindows.SINGLE);
-    assertThat(windows.folds()).filteredOn(fold -> !fold.isOverflow()).extracting(fold -> fold.caller().login())
+    assertThat(admitted).isEqualTo(DenialWindows.MAX_INDIVIDUAL);
+    assertThat(windows.aggregates()).filteredOn(fold -> !fold.isOverflow()).extracting(fold -> fold.caller().login())
         .hasSize(DenialWindows.MAX_AGGREGATES).doesNotHaveDuplicates().startsWith("idp:user10");
-    assertThat(windows.folds()).filteredOn(Denial::isOverflow).extracting(fold -> fold.caller().login(), Denial::count)
-        .containsExactly(tuple("", 100 - DenialWindows.SINGLE - DenialWindows.MAX_AGGREGATES));
+    assertThat(windows.aggregates()).filteredOn(Denial::isOverflow).extracting(fold -> fold.caller().login(), Denial::count)
+        .containsExactly(tuple("", 100 - DenialWindows.MAX_INDIVIDUAL - DenialWindows.MAX_AGGREGATES));
   }
 
   @Test
@@ -200,7 +200,7 @@ class DenialWindowsTest {
         windows.putBack(denial("caller" + caller, "secret get", "tenants/t" + i + "/db"));
       }
     }
-    List<Denial> folds = windows.takeFolds(SECOND);
+    List<Denial> folds = windows.takeAggregates(SECOND);
 
     assertThat(folds).hasSizeLessThanOrEqualTo(DenialWindows.MAX_PENDING + DenialWindows.MAX_CALLERS + 1);
     assertThat(folds).filteredOn(fold -> fold.caller().spiffeId().equals("caller0"))

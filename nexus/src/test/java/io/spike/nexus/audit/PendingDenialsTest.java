@@ -45,7 +45,7 @@ class PendingDenialsTest {
         RootKey root = new RootKey(key.duplicate(), Crypto.random(16), 1)) {
       store.replica().apply(new RaftPosition(1, 1), BatchFrame.encode(5, List.of(ClusterProposals.initialize(root, 2,
           List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), Crypto.random(32), CALLER))));
-      new PendingDenials(journal, store.accesses()).keep(denials);
+      new PendingDenials(journal, store.accesses()).save(denials);
       assertThat(files(journal)).singleElement()
           .satisfies(file -> assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("spiffe", "three"));
       Files.write(journal.resolve("half.denials.new"), new byte[]{1});
@@ -54,9 +54,9 @@ class PendingDenialsTest {
       assertThat(files(journal)).as("the partial file is deleted").hasSize(1);
       assertThat(store.unsealing().unseal(key.duplicate())).isTrue();
       List<Denial> recorded = new ArrayList<>();
-      next.bringLeft(denial -> recorded.isEmpty() && recorded.add(denial));
+      next.recordLeftovers(denial -> recorded.isEmpty() && recorded.add(denial));
       assertThat(recorded).as("the log accepted only one").containsExactly(denials.getFirst());
-      next.bringLeft(recorded::add);
+      next.recordLeftovers(recorded::add);
       assertThat(recorded).isEqualTo(denials);
       assertThat(files(journal)).isEmpty();
     }

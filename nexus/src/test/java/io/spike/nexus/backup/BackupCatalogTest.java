@@ -94,11 +94,11 @@ class BackupCatalogTest {
     assertThat(names()).isEmpty();
   }
 
-  private void add(int second, BackupCatalog.Proof proof) throws Exception {
+  private void add(int second, BackupCatalog.Verifier proof) throws Exception {
     add(second, second, proof);
   }
 
-  private void add(int second, int sequence, BackupCatalog.Proof proof) throws Exception {
+  private void add(int second, int sequence, BackupCatalog.Verifier proof) throws Exception {
     catalog.add(START.plusSeconds(second), new LogPosition(1, sequence), file,
         Files.write(directory.resolve("mark"), new byte[0]), proof);
   }
@@ -115,6 +115,6 @@ class BackupCatalogTest {
   }
 
   private Optional<Instant> newest() throws Exception {
-    return catalog.list(START.plusSeconds(60)).entries().stream().map(ProvenBackups.Entry::time).findFirst();
+    return catalog.list(START.plusSeconds(60)).entries().stream().map(VerifiedBackups.Entry::time).findFirst();
   }
 }

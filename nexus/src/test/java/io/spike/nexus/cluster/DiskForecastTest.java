@@ -17,8 +17,8 @@ class DiskForecastTest {
 
   @Test
   void ampleSpaceGivesNoWarning() {
-    forecast.note(0, 80 * GIB, 100 * GIB);
-    forecast.note(HOUR, 80 * GIB, 100 * GIB);
+    forecast.addSample(0, 80 * GIB, 100 * GIB);
+    forecast.addSample(HOUR, 80 * GIB, 100 * GIB);
     assertThat(forecast.warning()).isEmpty();
     assertThat(forecast.isNearlyFull()).isFalse();
   }
@@ -26,7 +26,7 @@ class DiskForecastTest {
   @Test
   void fillingDiskWarnsDaysAhead() {
     for (int second = 0; second <= 2 * HOUR; second += 10) {
-      forecast.note(second, 80 * GIB - second * GIB / HOUR, 100 * GIB);
+      forecast.addSample(second, 80 * GIB - second * GIB / HOUR, 100 * GIB);
     }
     // A gibibyte an hour, and 78 are left.
     assertThat(forecast.warning())
@@ -36,22 +36,22 @@ class DiskForecastTest {
 
   @Test
   void lowSpaceWarnsAtAnyGrowthRate() {
-    forecast.note(0, 14 * GIB, 100 * GIB);
+    forecast.addSample(0, 14 * GIB, 100 * GIB);
     assertThat(forecast.warning()).contains("its disk has 14.0 GiB free (14 %)");
     assertThat(forecast.isNearlyFull()).isFalse();
-    forecast.note(HOUR, 4 * GIB, 100 * GIB);
+    forecast.addSample(HOUR, 4 * GIB, 100 * GIB);
     assertThat(forecast.isNearlyFull()).isTrue();
   }
 
   @Test
   void statusAndWarningBothUseFasterRate() {
-    forecast.noteStoreGrowth(GIB);
-    forecast.note(0, 97 * GIB, 200 * GIB);
+    forecast.setStoreGrowth(GIB);
+    forecast.addSample(0, 97 * GIB, 200 * GIB);
     assertThat(storeLine()).isEqualTo("; the disk of nexus-2 will be full in about 97 days");
     assertThat(forecast.warning()).isEmpty();
 
     // Something else fills the disk thirteen times as fast.
-    forecast.note(24 * HOUR, 84 * GIB, 200 * GIB);
+    forecast.addSample(24 * HOUR, 84 * GIB, 200 * GIB);
     assertThat(storeLine()).endsWith("will be full in about 6 days");
     assertThat(forecast.warning().orElseThrow()).endsWith("will be full in about 6 days");
   }
@@ -61,7 +61,7 @@ class DiskForecastTest {
    * space that fills slowly.
    */
   private String storeLine() {
-    byte[] current = facts(80 * GIB, forecast.left().orElseThrow().toSeconds()).encode();
+    byte[] current = facts(80 * GIB, forecast.timeUntilFull().orElseThrow().toSeconds()).encode();
     return ClusterReport
         .firstFullDisk(Map.of("nexus-1", NodeStatus.decode(Arrays.copyOf(current, current.length - Long.BYTES)),
             "nexus-2", NodeStatus.decode(current), "nexus-3", facts(GIB, 24 * HOUR * 1000)));

@@ -12,7 +12,7 @@ class MembershipReasonTest {
 
   private static String waitsFor(boolean admitted, long applied) {
     PeerReport report = new PeerReport("nexus-4", true, 0, Role.FOLLOWER, 1, applied, 0, 0, new byte[0], "");
-    return Membership.waitsFor(new Newcomer(new Member("nexus-4", "d:8555"), admitted, report), 70);
+    return Membership.waitReason(new Newcomer(new Member("nexus-4", "d:8555"), admitted, report), 70);
   }
 
   @Test
@@ -25,7 +25,7 @@ class MembershipReasonTest {
   @Test
   void unadmittedOrUnreachableNodeGetsReason() {
     assertThat(waitsFor(false, 0)).contains("spike operator members add nexus-4");
-    assertThat(Membership.waitsFor(
+    assertThat(Membership.waitReason(
         new Newcomer(new Member("nexus-4", "d:8555"), true, PeerReport.unreachable("nexus-4", "")), 70))
         .contains("unreachable at its advertised address");
   }

@@ -47,7 +47,7 @@ class RowDisputesTest {
   }
 
   private void receive(String node, Finding finding) {
-    comparisons.answer(new Report(node, 1, index, List.of(finding)).encode());
+    comparisons.handleRequest(new Report(node, 1, index, List.of(finding)).encode());
   }
 
   @Test

@@ -23,7 +23,7 @@ class LogPaddingScheduleTest {
     long count = 0;
     for (long end = now + span.toNanos(); now - end < 0; now += TimeUnit.SECONDS.toNanos(1)) {
       if (padding.isDue(target, late, now)) {
-        padding.filled(late, now);
+        padding.markPadded(late, now);
         count++;
       }
     }

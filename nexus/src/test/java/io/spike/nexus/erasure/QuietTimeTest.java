@@ -12,10 +12,10 @@ class QuietTimeTest {
   @Test
   void pruningPausesAfterStartAndLogTimeJump() {
     QuietTime quiet = new QuietTime(Duration.ofHours(1), 0);
-    assertThat(quiet.holds(100 * HOUR, HOUR - 1)).as("just started").isTrue();
-    assertThat(quiet.holds(101 * HOUR, HOUR)).isFalse();
-    assertThat(quiet.holds(821 * HOUR, HOUR + 1)).as("log time jumped by thirty days").isTrue();
-    assertThat(quiet.holds(821 * HOUR, 2 * HOUR)).isTrue();
-    assertThat(quiet.holds(822 * HOUR, 2 * HOUR + 1)).isFalse();
+    assertThat(quiet.isActive(100 * HOUR, HOUR - 1)).as("just started").isTrue();
+    assertThat(quiet.isActive(101 * HOUR, HOUR)).isFalse();
+    assertThat(quiet.isActive(821 * HOUR, HOUR + 1)).as("log time jumped by thirty days").isTrue();
+    assertThat(quiet.isActive(821 * HOUR, 2 * HOUR)).isTrue();
+    assertThat(quiet.isActive(822 * HOUR, 2 * HOUR + 1)).isFalse();
   }
 }

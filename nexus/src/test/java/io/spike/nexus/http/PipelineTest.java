@@ -11,7 +11,7 @@ import io.spike.identity.SpiffeId;
 import io.spike.nexus.access.Access;
 import io.spike.nexus.access.Authorizer;
 import io.spike.nexus.access.Operation;
-import io.spike.nexus.audit.Answer;
+import io.spike.nexus.audit.AccessEvent;
 import io.spike.nexus.audit.Audit;
 import io.spike.nexus.call.Failure;
 import io.spike.store.crypto.SealedException;
@@ -170,7 +170,7 @@ class PipelineTest {
     });
   }
 
-  private void keep(Answer recorded) throws Failure {
+  private void keep(AccessEvent recorded) throws Failure {
     if (full) {
       throw Failure.notReady(Reason.OVERLOADED, "no room");
     }

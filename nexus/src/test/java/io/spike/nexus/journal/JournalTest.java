@@ -34,9 +34,9 @@ class JournalTest {
     return Journal.open(at, clock, _ -> 0, MAX);
   }
 
-  private static List<Waiting> pending(Journal journal) throws IOException {
-    List<Waiting> all = new ArrayList<>();
-    for (JournalFile file : journal.ended()) {
+  private static List<PendingRecord> pending(Journal journal) throws IOException {
+    List<PendingRecord> all = new ArrayList<>();
+    for (JournalFile file : journal.rollOver()) {
       all.addAll(file.read());
     }
     return all;
@@ -62,8 +62,8 @@ class JournalTest {
       now = now.minusSeconds(3600);
       try (Journal next = open(copyAsAfterKill())) {
         next.append(0, new byte[]{4});
-        List<Waiting> all = pending(next);
-        assertThat(all).extracting(Waiting::tenant, Waiting::number, record -> record.encrypted()[0]).containsExactly(
+        List<PendingRecord> all = pending(next);
+        assertThat(all).extracting(PendingRecord::tenant, PendingRecord::number, record -> record.encrypted()[0]).containsExactly(
             tuple(0, 1L, (byte) 1), tuple(7, 1L, (byte) 2), tuple(0, 2L, (byte) 3), tuple(0, 1L, (byte) 4));
         assertThat(all.getLast().start()).as("although the clock was set back").isGreaterThan(all.getFirst().start());
       }
@@ -76,7 +76,7 @@ class JournalTest {
     try (Journal journal = Journal.open(directory.resolve("live"), clock, tenant -> tenant == 7 ? known : 0, MAX)) {
       journal.append(7, new byte[1]);
       journal.append(0, new byte[1]);
-      assertThat(pending(journal)).extracting(Waiting::start).containsExactly(known + 1,
+      assertThat(pending(journal)).extracting(PendingRecord::start).containsExactly(known + 1,
           now.getEpochSecond() * 1_000_000_000);
     }
   }
@@ -96,13 +96,13 @@ class JournalTest {
     int size = whole.length / 3;
     for (int length = 0; length <= whole.length; length++) {
       Files.write(file, java.util.Arrays.copyOf(whole, length));
-      assertThat(JournalFile.left(file).read()).as("%s bytes", length).hasSize(length / size);
+      assertThat(JournalFile.openExisting(file).read()).as("%s bytes", length).hasSize(length / size);
     }
     for (int at = size; at < 2 * size; at++) {
       byte[] bad = whole.clone();
       bad[at] ^= 1;
       Files.write(file, bad);
-      assertThat(JournalFile.left(file).read()).as("byte %s", at).hasSize(1);
+      assertThat(JournalFile.openExisting(file).read()).as("byte %s", at).hasSize(1);
     }
   }
 
@@ -116,12 +116,12 @@ class JournalTest {
               "this node cannot write access records because its audit journal is full or not writable; retry on another node");
       now = now.plusSeconds(2);
       assertThat(journal.backlog()).isEqualTo(new Journal.Backlog(228, Duration.ofSeconds(2)));
-      for (JournalFile file : journal.ended()) {
+      for (JournalFile file : journal.rollOver()) {
         journal.remove(file);
       }
       assertThat(journal.backlog()).isEqualTo(Journal.Backlog.NONE);
       journal.append(0, new byte[200]);
-      assertThat(pending(journal)).extracting(Waiting::number).containsExactly(2L);
+      assertThat(pending(journal)).extracting(PendingRecord::number).containsExactly(2L);
     }
   }
 
@@ -139,7 +139,7 @@ class JournalTest {
           });
         }
       }
-      assertThat(pending(journal)).extracting(Waiting::number)
+      assertThat(pending(journal)).extracting(PendingRecord::number)
           .containsExactlyElementsOf(LongStream.rangeClosed(1, 8 * each).boxed().toList());
     }
   }

@@ -18,7 +18,7 @@ class RequestMetricsTest {
   private final RequestMetrics requests = new RequestMetrics(registry);
 
   private void get(String path, int status) {
-    requests.answered(new AuditLine("nexus-1", "id", Instant.EPOCH, Duration.ofMillis(2), "spiffe://t/w", "127.0.0.1",
+    requests.record(new AuditLine("nexus-1", "id", Instant.EPOCH, Duration.ofMillis(2), "spiffe://t/w", "127.0.0.1",
         "secret get", "/v1/store/secrets", path, TenantPath.parse(path).tenant(), status, "", "", ""));
   }
 

@@ -12,10 +12,10 @@ class MountRulesTest {
   void fullTableRejectsAnotherAlias() throws Failure {
     MountTable table = MountTable.EMPTY;
     for (int i = 0; i < MountRules.MAX_ALIASES; i++) {
-      MountRules.requireRoom(table, "kv" + i + "/");
+      MountRules.requireFits(table, "kv" + i + "/");
       table = table.with("kv" + i + "/", "");
     }
     MountTable full = MountTable.decode(table.encode());
-    assertThatThrownBy(() -> MountRules.requireRoom(full, "more/")).hasMessageContaining("at most 256 mount aliases");
+    assertThatThrownBy(() -> MountRules.requireFits(full, "more/")).hasMessageContaining("at most 256 mount aliases");
   }
 }

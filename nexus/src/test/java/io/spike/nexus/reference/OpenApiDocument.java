@@ -120,7 +120,7 @@ final class OpenApiDocument {
           .forEach((name, schema) -> parameters.add(query(name, false, schema)));
     }
     parameters.add(reference("parameters", "RequestId"));
-    if (all.stream().anyMatch(each -> each.operation().asOfAnyTime()))
+    if (all.stream().anyMatch(each -> each.operation().supportsAsOf()))
       parameters.add(reference("parameters", "AsOf"));
     if (first.hasBody() && all.stream().anyMatch(each -> each.endpoint().isReadOnly()))
       parameters.add(reference("parameters", "Consistency"));

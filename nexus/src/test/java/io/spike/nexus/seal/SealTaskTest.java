@@ -12,12 +12,12 @@ class SealTaskTest {
 
   private static byte[] forwarded(Caller caller) {
     try (SecretBytes shard = Crypto.randomKey()) {
-      return new SealTask.GiveShard(7, 1, shard, caller, 1000).encode();
+      return new SealTask.SubmitShard(7, 1, shard, caller, 1000).encode();
     }
   }
 
   private static Caller received(byte[] message) {
-    SealTask.GiveShard task = (SealTask.GiveShard) SealTask.decode(message);
+    SealTask.SubmitShard task = (SealTask.SubmitShard) SealTask.decode(message);
     task.shard().close();
     return task.caller();
   }

@@ -104,7 +104,7 @@ class RunningTaskTest {
     RunningTask running = PeriodicTask.of("test", INTERVAL, () -> {
       runs.put(count.incrementAndGet());
       runs.put(count.get());
-      return PeriodicTask.FOR_EVER;
+      return PeriodicTask.FOREVER;
     }).start();
 
     assertThat(runs.take()).isEqualTo(1);

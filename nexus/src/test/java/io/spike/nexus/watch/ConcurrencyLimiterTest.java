@@ -9,14 +9,14 @@ class ConcurrencyLimiterTest {
   @Test
   void enforcesPerCallerAndTotalLimits() throws Exception {
     ConcurrencyLimiter limiter = new ConcurrencyLimiter("watches", 3, 2);
-    limiter.take("a");
-    limiter.take("a");
-    assertThatThrownBy(() -> limiter.take("a"))
+    limiter.acquire("a");
+    limiter.acquire("a");
+    assertThatThrownBy(() -> limiter.acquire("a"))
         .hasMessage("this identity has reached its limit of 2 watches on this node");
-    limiter.take("b");
-    assertThatThrownBy(() -> limiter.take("c"))
+    limiter.acquire("b");
+    assertThatThrownBy(() -> limiter.acquire("c"))
         .hasMessage("this node has reached its limit of 3 watches; retry, or use another node");
-    limiter.leave("a");
-    limiter.take("c");
+    limiter.release("a");
+    limiter.acquire("c");
   }
 }

@@ -45,17 +45,17 @@ public final class ProbeHandler extends Handler.Abstract.NonBlocking {
     int status = switch (path) {
       case Routes.HEALTH -> Health.status(node);
       case METRICS -> HttpStatus.OK_200;
-      case READY -> node.serves() ? HttpStatus.OK_200 : HttpStatus.SERVICE_UNAVAILABLE_503;
+      case READY -> node.isServing() ? HttpStatus.OK_200 : HttpStatus.SERVICE_UNAVAILABLE_503;
       default -> HttpStatus.NOT_FOUND_404;
     };
     if (!get || status == HttpStatus.NOT_FOUND_404) {
       Response.writeError(request, response, callback, get ? status : HttpStatus.METHOD_NOT_ALLOWED_405);
       return true;
     }
-    boolean numbers = path.equals(METRICS);
-    byte[] body = numbers ? metrics.text() : ClusterCodecs.HEALTH_ANSWER.encode(Health.answer(node));
+    boolean isMetrics = path.equals(METRICS);
+    byte[] body = isMetrics ? metrics.text() : ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node));
     response.setStatus(status);
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, numbers ? Metrics.CONTENT_TYPE : "application/json")
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, isMetrics ? Metrics.CONTENT_TYPE : "application/json")
         .put(HttpHeader.CACHE_CONTROL, "no-store");
     response.write(true, ByteBuffer.wrap(body), callback);
     return true;

@@ -22,28 +22,28 @@ public final class AuditRoutes {
 
   public static List<SpikeRoute<?>> of(Entries entries, LogProofs proofs) {
     return List.of(
-        route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request)).checked(AuditRoutes::fault)
+        route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request)).validatedBy(AuditRoutes::validationError)
             .inEveryState(),
         route(AuditEndpoints.AUDIT_CHECKPOINT, (_, _) -> proofs.checkpoint()).inEveryState(),
         route(AuditEndpoints.AUDIT_KEY, (_, _) -> proofs.key().map(key -> key + "\n")).inEveryState(),
         route(AuditEndpoints.AUDIT_PROVE, (call, request) -> proofs.prove(call, request.sequence()))
-            .checked(request -> request.sequence() < 1 ? "sequence must be 1 or greater" : null).inEveryState(),
+            .validatedBy(request -> request.sequence() < 1 ? "sequence must be 1 or greater" : null).inEveryState(),
         route(AuditEndpoints.AUDIT_SPAN,
             (call, request) -> proofs.span(call, request.first(), request.last(), request.support()))
-            .checked(AuditRoutes::fault),
+            .validatedBy(AuditRoutes::validationError),
         route(AuditEndpoints.AUDIT_CONSISTENCY,
-            (call, request) -> proofs.consistency(call, request.size(), request.to())).checked(AuditRoutes::fault)
+            (call, request) -> proofs.consistency(call, request.size(), request.to())).validatedBy(AuditRoutes::validationError)
             .inEveryState());
   }
 
-  private static @Nullable String fault(ConsistencyRequest request) {
+  private static @Nullable String validationError(ConsistencyRequest request) {
     if (request.size() < 1) {
       return "size must be 1 or greater";
     }
     return request.to() == 0 || request.to() >= request.size() ? null : "to must be at least size";
   }
 
-  private static @Nullable String fault(LogRequest request) {
+  private static @Nullable String validationError(LogRequest request) {
     if (request.from() < 0 || request.to() < 0) {
       return (request.from() < 0 ? "from" : "to") + " must not be negative";
     }
@@ -57,7 +57,7 @@ public final class AuditRoutes {
         .map(page -> new LogAnswer(page.entries(), page.next(), page.newest(), null));
   }
 
-  private static @Nullable String fault(SpanRequest request) {
+  private static @Nullable String validationError(SpanRequest request) {
     return request.first() < 1 || request.last() < request.first()
         || request.last() - request.first() >= Limits.MAX_LOG_ENTRIES
             ? "first and last must be sequence numbers of 1 or greater that span at most " + Limits.MAX_LOG_ENTRIES

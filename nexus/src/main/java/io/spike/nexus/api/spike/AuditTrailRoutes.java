@@ -55,19 +55,19 @@ public final class AuditTrailRoutes {
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);
     return List.of(
-        route(AuditEndpoints.AUDIT_QUERY, trail::query).about(AuditTrailRoutes::subject).checked(QueryRules::fault),
+        route(AuditEndpoints.AUDIT_QUERY, trail::query).auditedAs(AuditTrailRoutes::subject).validatedBy(QueryRules::validationError),
         route(AuditEndpoints.AUDIT_USES, uses::find)
-            .about(request -> subject(Routes.AUDIT_USES, request.path(), request.actor())).checked(QueryRules::fault),
+            .auditedAs(request -> subject(Routes.AUDIT_USES, request.path(), request.actor())).validatedBy(QueryRules::validationError),
         route(AuditEndpoints.AUDIT_WHO_CAN,
             (call, request) -> uses.whoCan(call, request.path(),
                 ACTIONS.getOrDefault(request.action(), Permission.READ)))
-            .about(request -> subject(Routes.AUDIT_WHO_CAN, request.path(), "")).checked(AuditTrailRoutes::fault),
-        route(AuditEndpoints.AUDIT_RECORDING, routes::recording).about(Recording::tenant)
-            .checked(request -> request.mode().isEmpty() || MODES.containsKey(request.mode())
+            .auditedAs(request -> subject(Routes.AUDIT_WHO_CAN, request.path(), "")).validatedBy(AuditTrailRoutes::validationError),
+        route(AuditEndpoints.AUDIT_RECORDING, routes::recording).auditedAs(Recording::tenant)
+            .validatedBy(request -> request.mode().isEmpty() || MODES.containsKey(request.mode())
                 ? null
                 : "mode must be one of " + String.join(", ", MODES.keySet())),
-        route(AuditEndpoints.AUDIT_RETENTION, routes::retention).about(Retention::tenant)
-            .checked(AuditTrailRoutes::fault),
+        route(AuditEndpoints.AUDIT_RETENTION, routes::retention).auditedAs(Retention::tenant)
+            .validatedBy(AuditTrailRoutes::validationError),
         route(AuditEndpoints.AUDIT_UNUSED, unused::find));
   }
 
@@ -77,44 +77,44 @@ public final class AuditTrailRoutes {
 
   /** Not the path itself: querying a secret's audit trail is not a use of the secret. */
   private static String subject(String route, String path, String actor) {
-    String about = path.isEmpty() ? actor : path;
-    return about.isEmpty() ? route : route + "?" + about;
+    String target = path.isEmpty() ? actor : path;
+    return target.isEmpty() ? route : route + "?" + target;
   }
 
-  private static @Nullable String fault(WhoCanRequest asked) {
-    String fault = SecretPaths.fault(asked.path());
-    return fault != null || asked.action().isEmpty() || ACTIONS.containsKey(asked.action())
-        ? fault
+  private static @Nullable String validationError(WhoCanRequest request) {
+    String error = SecretPaths.fault(request.path());
+    return error != null || request.action().isEmpty() || ACTIONS.containsKey(request.action())
+        ? error
         : "action must be one of " + String.join(", ", ACTIONS.keySet());
   }
 
-  private Result<Recording> recording(Call call, Recording asked) throws Exception {
-    RecordingMode wanted = MODES.get(asked.mode());
-    Result<TenantView> tenant = wanted == null
-        ? tenants.get(call, asked.tenant())
-        : tenants.change(call, asked.tenant(),
-            TenantChange.of(TenantSettings.of(TenantSetting.RECORDING, wanted.ordinal())));
+  private Result<Recording> recording(Call call, Recording request) throws Exception {
+    RecordingMode requested = MODES.get(request.mode());
+    Result<TenantView> tenant = requested == null
+        ? tenants.get(call, request.tenant())
+        : tenants.change(call, request.tenant(),
+            TenantChange.of(TenantSettings.of(TenantSetting.RECORDING, requested.ordinal())));
     RecordingMode mode = RecordingMode.of(tenant.value().record());
-    return new Result<>(new Recording(asked.tenant(), mode.word(), null),
+    return new Result<>(new Recording(request.tenant(), mode.word(), null),
         tenant.position());
   }
 
-  private static @Nullable String fault(Retention asked) {
+  private static @Nullable String validationError(Retention request) {
     long max = AuditEvent.RetentionChanged.MAX_DAYS;
-    return Stream.of(asked.answers(), asked.denials()).allMatch(days -> days == null || days >= 0 && days <= max)
+    return Stream.of(request.answers(), request.denials()).allMatch(days -> days == null || days >= 0 && days <= max)
         ? null
         : "the retention periods 'answers' and 'denials' must be a number of days from 0 to " + max;
   }
 
-  private Result<Retention> retention(Call call, Retention asked) throws Exception {
-    Result<RetentionHead> kept = retention.get(call, asked.tenant());
-    Long answers = asked.answers();
-    Long denials = asked.denials();
+  private Result<Retention> retention(Call call, Retention request) throws Exception {
+    Result<RetentionHead> result = retention.get(call, request.tenant());
+    Long answers = request.answers();
+    Long denials = request.denials();
     if (answers != null || denials != null) {
-      kept = retention.change(call, asked.tenant(), answers == null ? kept.value().accessDays() : answers.intValue(),
-          denials == null ? kept.value().denialDays() : denials.intValue());
+      result = retention.change(call, request.tenant(), answers == null ? result.value().accessDays() : answers.intValue(),
+          denials == null ? result.value().denialDays() : denials.intValue());
     }
-    return new Result<>(new Retention(asked.tenant(), (long) kept.value().accessDays(),
-        (long) kept.value().denialDays(), null), kept.position());
+    return new Result<>(new Retention(request.tenant(), (long) result.value().accessDays(),
+        (long) result.value().denialDays(), null), result.position());
   }
 }

@@ -21,7 +21,7 @@ public final class BackupRoutes {
           return Responses.octets(new HttpResponse.Streamed(saved.value().length(), saved.value().bytes()),
               saved.position());
         }),
-        rawRoute(OperatorEndpoints.RESTORE_BACKUP, (call, part) -> Responses.done(backups.fill(call, part)))
+        rawRoute(OperatorEndpoints.RESTORE_BACKUP, (call, chunk) -> Responses.done(backups.restoreChunk(call, chunk)))
             .authorizedFirstBy(Routes.BACKUP_RESTORE).inEveryState());
   }
 }

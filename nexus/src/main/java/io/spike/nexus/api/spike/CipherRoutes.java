@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CipherRoutes {
 
-  static final String DOES_NOT_OPEN = "the ciphertext cannot be decrypted with any key of the caller's tenant";
+  static final String DECRYPTION_FAILED = "the ciphertext cannot be decrypted with any key of the caller's tenant";
   private static final byte[] NOTHING = {};
 
   private final TenantCipher cipher;
@@ -52,31 +52,31 @@ public final class CipherRoutes {
     CipherRoutes routes = new CipherRoutes(cipher, keyImport);
     CipherStreams streams = new CipherStreams(cipher);
     return List.of(
-        route(CipherEndpoints.ENCRYPT, routes::encrypt).on(ReservedPaths.CIPHER).checked(routes::fault),
+        route(CipherEndpoints.ENCRYPT, routes::encrypt).on(ReservedPaths.CIPHER).validatedBy(routes::validationError),
         streams.encryption(),
-        rawRoute(CipherEndpoints.DECRYPT, routes::decrypt).on(ReservedPaths.CIPHER).checked(routes::fault)
+        rawRoute(CipherEndpoints.DECRYPT, routes::decrypt).on(ReservedPaths.CIPHER).validatedBy(routes::validationError)
             .authorizedFirstBy(ReservedPaths.CIPHER),
         streams.decryption(),
-        route(CipherEndpoints.IMPORT_CIPHER_KEY, routes::importKey).checked(CipherRoutes::fault));
+        route(CipherEndpoints.IMPORT_CIPHER_KEY, routes::importKey).validatedBy(CipherRoutes::validationError));
   }
 
-  static String plaintextFault(long max) {
+  static String plaintextTooLong(long max) {
     return "plaintext must be at most " + max + " bytes";
   }
 
   /** @param max the maximum length, including the tag */
-  static String ciphertextFault(long max) {
+  static String ciphertextTooLong(long max) {
     return "ciphertext must be at most " + max + " bytes, including its tag";
   }
 
-  private @Nullable String fault(EncryptRequest request) {
+  private @Nullable String validationError(EncryptRequest request) {
     byte[] plaintext = request.plaintext();
     return plaintext != null && plaintext.length > maxJson
-        ? plaintextFault(maxJson) + ", not " + plaintext.length
+        ? plaintextTooLong(maxJson) + ", not " + plaintext.length
         : null;
   }
 
-  private @Nullable String fault(DecryptRequest request) {
+  private @Nullable String validationError(DecryptRequest request) {
     byte[] nonce = request.nonce();
     byte[] ciphertext = request.ciphertext();
     if (!CipherFormat.isReadable(request.version())) {
@@ -88,11 +88,11 @@ public final class CipherRoutes {
     }
     int max = maxJson + CipherFormat.TAG_BYTES;
     return ciphertext != null && ciphertext.length > max
-        ? ciphertextFault(max) + ", not " + ciphertext.length
+        ? ciphertextTooLong(max) + ", not " + ciphertext.length
         : null;
   }
 
-  private static @Nullable String fault(ImportCipherKeyRequest request) {
+  private static @Nullable String validationError(ImportCipherKeyRequest request) {
     byte[] key = request.key();
     if (key == null || key.length != Crypto.KEY) {
       return "key must be " + Crypto.KEY + " bytes, not " + (key == null ? 0 : key.length);
@@ -113,17 +113,17 @@ public final class CipherRoutes {
 
   /** For an invalid tag, SPIKE returns 500 in JSON mode and 400 in stream mode. */
   private HttpResponse decrypt(Call call, DecryptRequest request) throws Exception {
-    Result<Optional<byte[]>> opened = cipher.decrypt(call, joined(request.nonce(), request.ciphertext()), 0);
-    byte[] plaintext = opened.value()
-        .orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR, DOES_NOT_OPEN));
+    Result<Optional<byte[]>> decrypted = cipher.decrypt(call, concat(request.nonce(), request.ciphertext()), 0);
+    byte[] plaintext = decrypted.value()
+        .orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR, DECRYPTION_FAILED));
     try {
-      return Responses.json(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(plaintext, null)), opened.position());
+      return Responses.json(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(plaintext, null)), decrypted.position());
     } finally {
       Crypto.wipe(plaintext);
     }
   }
 
-  private static byte[] joined(byte @Nullable [] nonce, byte @Nullable [] ciphertext) {
+  private static byte[] concat(byte @Nullable [] nonce, byte @Nullable [] ciphertext) {
     byte[] first = nonce == null ? NOTHING : nonce;
     byte[] second = ciphertext == null ? NOTHING : ciphertext;
     byte[] both = Arrays.copyOf(first, first.length + second.length);
@@ -133,7 +133,7 @@ public final class CipherRoutes {
 
   private Result<ImportCipherKeyAnswer> importKey(Call call, ImportCipherKeyRequest request) throws Exception {
     byte[] key = request.key();
-    Result<Boolean> imported = keyImport.take(call, request.tenant(), key == null ? NOTHING : key);
+    Result<Boolean> imported = keyImport.importKey(call, request.tenant(), key == null ? NOTHING : key);
     return new Result<>(new ImportCipherKeyAnswer(imported.value(), null),
         imported.position());
   }

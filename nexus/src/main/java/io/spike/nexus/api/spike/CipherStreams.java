@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class CipherStreams {
 
   /** Bodies up to this size are buffered: SPIKE's own limit plus a blob's header and tag. */
-  private static final int SMALL = 64 * 1024 + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
+  private static final int MAX_BUFFERED_BYTES = 64 * 1024 + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
   /** The time limit for receiving a body, so that a slow client cannot hold a slot forever. */
-  private static final Duration ARRIVAL = Duration.ofMinutes(15);
+  private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(15);
 
   private final TenantCipher cipher;
 
@@ -37,16 +37,16 @@ final class CipherStreams {
 
   SpikeRoute<StreamingBody> encryption() {
     return SpikeRoute.streamed(CipherEndpoints.ENCRYPT_BYTES, ReservedPaths.CIPHER, this::encrypt)
-        .checked(body -> announcedFault(body, cipher.maxBytes(), CipherRoutes.plaintextFault(cipher.maxBytes())));
+        .validatedBy(body -> contentLengthError(body, cipher.maxBytes(), CipherRoutes.plaintextTooLong(cipher.maxBytes())));
   }
 
   SpikeRoute<StreamingBody> decryption() {
     return SpikeRoute.streamed(CipherEndpoints.DECRYPT_BYTES, ReservedPaths.CIPHER, this::decrypt)
-        .checked(body -> announcedFault(body, maxBlob(), blobFault()));
+        .validatedBy(body -> contentLengthError(body, maxBlob(), blobTooLong()));
   }
 
-  private static @Nullable String announcedFault(StreamingBody body, long max, String fault) {
-    return body.length() > max ? fault : null;
+  private static @Nullable String contentLengthError(StreamingBody body, long max, String error) {
+    return body.length() > max ? error : null;
   }
 
   /** Bytes of the largest blob, the version byte included. */
@@ -54,16 +54,16 @@ final class CipherStreams {
     return (long) CipherFormat.HEAD_BYTES + cipher.maxBytes() + CipherFormat.TAG_BYTES;
   }
 
-  private String blobFault() {
-    return CipherRoutes.ciphertextFault(maxBlob() - CipherFormat.HEAD_BYTES);
+  private String blobTooLong() {
+    return CipherRoutes.ciphertextTooLong(maxBlob() - CipherFormat.HEAD_BYTES);
   }
 
   private HttpResponse encrypt(Call call, StreamingBody body) throws Exception {
-    body.atMost(cipher.maxBytes(), CipherRoutes.plaintextFault(cipher.maxBytes()));
-    byte[] start = body.readNBytes(SMALL + 1);
+    body.atMost(cipher.maxBytes(), CipherRoutes.plaintextTooLong(cipher.maxBytes()));
+    byte[] start = body.readNBytes(MAX_BUFFERED_BYTES + 1);
     try {
-      if (start.length > SMALL) {
-        Result<Blob> encrypted = cipher.encrypt(call, all(start, 0, body));
+      if (start.length > MAX_BUFFERED_BYTES) {
+        Result<Blob> encrypted = cipher.encrypt(call, fullBody(start, 0, body));
         InputStream version = new ByteArrayInputStream(new byte[]{CipherFormat.VERSION});
         return Responses.octets(new HttpResponse.Streamed(1 + encrypted.value().length(),
             new SequenceInputStream(version, encrypted.value().bytes())), encrypted.position());
@@ -84,8 +84,8 @@ final class CipherStreams {
   }
 
   private HttpResponse decrypt(Call call, StreamingBody body) throws Exception {
-    body.atMost(maxBlob(), blobFault());
-    byte[] blob = body.readNBytes(SMALL + 1);
+    body.atMost(maxBlob(), blobTooLong());
+    byte[] blob = body.readNBytes(MAX_BUFFERED_BYTES + 1);
     if (blob.length == 0) {
       return Responses.refusal("crypto_failed_to_read_version", "the ciphertext is empty");
     }
@@ -96,24 +96,24 @@ final class CipherStreams {
     if (blob.length < CipherFormat.HEAD_BYTES) {
       return Responses.refusal("crypto_failed_to_read_nonce", "the ciphertext is truncated: its nonce is incomplete");
     }
-    if (blob.length > SMALL) {
-      Result<Optional<Blob>> opened = cipher.decrypt(call, all(blob, 1, body));
-      return opened.value()
-          .map(large -> Responses.octets(new HttpResponse.Streamed(large.length(), large.bytes()), opened.position()))
-          .orElseGet(CipherStreams::doesNotOpen);
+    if (blob.length > MAX_BUFFERED_BYTES) {
+      Result<Optional<Blob>> decrypted = cipher.decrypt(call, fullBody(blob, 1, body));
+      return decrypted.value()
+          .map(large -> Responses.octets(new HttpResponse.Streamed(large.length(), large.bytes()), decrypted.position()))
+          .orElseGet(CipherStreams::decryptionFailed);
     }
     call.bodyHasArrived();
-    Result<Optional<byte[]>> opened = cipher.decrypt(call, blob, 1);
-    return opened.value().map(plaintext -> Responses.octets(plaintext, opened.position()))
-        .orElseGet(CipherStreams::doesNotOpen);
+    Result<Optional<byte[]>> decrypted = cipher.decrypt(call, blob, 1);
+    return decrypted.value().map(plaintext -> Responses.octets(plaintext, decrypted.position()))
+        .orElseGet(CipherStreams::decryptionFailed);
   }
 
-  private static HttpResponse doesNotOpen() {
-    return Responses.refusal("decryption failed", CipherRoutes.DOES_NOT_OPEN);
+  private static HttpResponse decryptionFailed() {
+    return Responses.refusal("decryption failed", CipherRoutes.DECRYPTION_FAILED);
   }
 
-  private static InputStream all(byte[] start, int offset, StreamingBody rest) {
-    rest.until(Instant.now().plus(ARRIVAL));
+  private static InputStream fullBody(byte[] start, int offset, StreamingBody rest) {
+    rest.until(Instant.now().plus(UPLOAD_TIMEOUT));
     return new SequenceInputStream(new ByteArrayInputStream(start, offset, start.length - offset), rest);
   }
 }

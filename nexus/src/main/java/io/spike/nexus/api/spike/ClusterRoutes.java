@@ -28,16 +28,16 @@ public final class ClusterRoutes {
 
   /** An operation on a node; the response lists all members. */
   @FunctionalInterface
-  private interface Act {
-    Result<MembersAnswer> on(Call call, String node) throws Exception;
+  private interface MemberAction {
+    Result<MembersAnswer> apply(Call call, String node) throws Exception;
   }
 
-  private static SpikeRoute<MemberRequest> change(Endpoint<MemberRequest, MembersAnswer> endpoint, Act act) {
-    return route(endpoint, (call, request) -> act.on(call, request.node()))
-        .on(Routes.CLUSTER_MEMBERS).checked(request -> fault(endpoint, request));
+  private static SpikeRoute<MemberRequest> change(Endpoint<MemberRequest, MembersAnswer> endpoint, MemberAction action) {
+    return route(endpoint, (call, request) -> action.apply(call, request.node()))
+        .on(Routes.CLUSTER_MEMBERS).validatedBy(request -> validationError(endpoint, request));
   }
 
-  private static @Nullable String fault(Endpoint<?, ?> endpoint, MemberRequest request) {
+  private static @Nullable String validationError(Endpoint<?, ?> endpoint, MemberRequest request) {
     boolean any = endpoint == OperatorEndpoints.OPERATOR_TRANSFER && request.node().isEmpty();
     return any || NAME.matcher(request.node()).matches()
         ? null
@@ -46,13 +46,13 @@ public final class ClusterRoutes {
 
   public static List<SpikeRoute<?>> of(NodeState node, ClusterReport cluster, Membership members) {
     return List.of(
-        route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.ask(), node.state().position())).inEveryState(),
+        route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.collect(), node.state().position())).inEveryState(),
         route(OperatorEndpoints.MEMBERS,
             (_, _) -> new Result<>(new MembersAnswer(members.list(), null), node.state().position())).inEveryState(),
         change(OperatorEndpoints.ADD_MEMBER, members::add),
         change(OperatorEndpoints.REMOVE_MEMBER, members::remove),
         change(OperatorEndpoints.OPERATOR_TRANSFER, members::transfer),
         rawRoute(OperatorEndpoints.HEALTH, (_, _) -> Responses.json(Health.status(node),
-            ClusterCodecs.HEALTH_ANSWER.encode(Health.answer(node)), node.state().position())).inEveryState());
+            ClusterCodecs.HEALTH_ANSWER.encode(Health.response(node)), node.state().position())).inEveryState());
   }
 }

@@ -22,68 +22,68 @@ final class ImportRequest implements AutoCloseable {
   private static final Instant END = Instant.parse("2262-01-01T00:00:00Z");
   private static final int MAX_VERSIONS_KEPT = 10_000;
 
-  private final ImportSecretRequest sent;
-  private final @Nullable String faultOfNames;
+  private final ImportSecretRequest request;
+  private final @Nullable String keyNameError;
   private final byte[] value;
 
-  private ImportRequest(ImportSecretRequest sent, @Nullable String faultOfNames, byte[] value) {
-    this.sent = sent;
-    this.faultOfNames = faultOfNames;
+  private ImportRequest(ImportSecretRequest request, @Nullable String keyNameError, byte[] value) {
+    this.request = request;
+    this.keyNameError = keyNameError;
     this.value = value;
   }
 
   static ImportRequest parse(byte[] body) throws BadMessageException {
-    try (ImportSecretRequest sent = ImportCodecs.REQUEST.decode(body)) {
-      byte[] json = sent.json();
+    try (ImportSecretRequest request = ImportCodecs.REQUEST.decode(body)) {
+      byte[] json = request.json();
       if (json != null) {
         RawJson values = RawJson.parse(json);
-        if (!values.isObject() || sent.values() != null) {
+        if (!values.isObject() || request.values() != null) {
           throw new BadMessageException(
               "field 'json' must contain a JSON object as text and cannot be combined with 'values'");
         }
-        return new ImportRequest(sent, null, values.bytes());
+        return new ImportRequest(request, null, values.bytes());
       }
-      return new ImportRequest(sent, Validation.keyNames(sent.values()), ValuesJson.encode(sent.values()));
+      return new ImportRequest(request, Validation.keyNames(request.values()), ValuesJson.encode(request.values()));
     }
   }
 
   /** As sent. */
   String path() {
-    return sent.path();
+    return request.path();
   }
 
   boolean dryRun() {
-    return sent.dryRun();
+    return request.dryRun();
   }
 
   /** The version to import, for a valid request. Usable until this is closed. */
   ImportedVersion version() {
-    return new ImportedVersion(TenantPath.parse(sent.path()), sent.version(), value, sent.createdTime(),
-        sent.secretCreatedTime(), (int) sent.maxVersions(),
-        sent.destroyed() ? MovedSecret.State.GONE : MovedSecret.State.LIVE, "");
+    return new ImportedVersion(TenantPath.parse(request.path()), request.version(), value, request.createdTime(),
+        request.secretCreatedTime(), (int) request.maxVersions(),
+        request.destroyed() ? MovedSecret.State.GONE : MovedSecret.State.LIVE, "");
   }
 
   /** The validation error; null if the request is valid. */
   @Nullable
-  String fault() {
-    String ofPath = SecretPaths.fault(sent.path());
-    if (ofPath != null || faultOfNames != null) {
-      return ofPath != null ? ofPath : faultOfNames;
+  String validationError() {
+    String pathError = SecretPaths.fault(request.path());
+    if (pathError != null || keyNameError != null) {
+      return pathError != null ? pathError : keyNameError;
     }
-    if (sent.version() < 1) {
-      return "version must be at least 1, not " + sent.version();
+    if (request.version() < 1) {
+      return "version must be at least 1, not " + request.version();
     }
-    if (sent.version() > SecretCommand.ImportSecret.MAX_VERSION) {
-      return "version must be at most " + SecretCommand.ImportSecret.MAX_VERSION + ", not " + sent.version();
+    if (request.version() > SecretCommand.ImportSecret.MAX_VERSION) {
+      return "version must be at most " + SecretCommand.ImportSecret.MAX_VERSION + ", not " + request.version();
     }
-    if (sent.maxVersions() < 0 || sent.maxVersions() > MAX_VERSIONS_KEPT) {
-      return "maxVersions must be 1 to " + MAX_VERSIONS_KEPT + ", or 0, not " + sent.maxVersions();
+    if (request.maxVersions() < 0 || request.maxVersions() > MAX_VERSIONS_KEPT) {
+      return "maxVersions must be 1 to " + MAX_VERSIONS_KEPT + ", or 0, not " + request.maxVersions();
     }
-    if (!isTime(sent.createdTime()) || !isTime(sent.secretCreatedTime())) {
-      return (isTime(sent.createdTime()) ? "secretCreatedTime" : "createdTime")
+    if (!isTime(request.createdTime()) || !isTime(request.secretCreatedTime())) {
+      return (isTime(request.createdTime()) ? "secretCreatedTime" : "createdTime")
           + " must be a time after 1970-01-01 and before 2262-01-01";
     }
-    if (sent.destroyed() && (sent.values() != null || sent.json() != null)) {
+    if (request.destroyed() && (request.values() != null || request.json() != null)) {
       return "a destroyed version must not have values";
     }
     return value.length > Limits.MAX_VALUE_BYTES

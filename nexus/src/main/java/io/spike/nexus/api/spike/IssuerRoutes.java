@@ -21,42 +21,42 @@ public final class IssuerRoutes {
 
   public static List<SpikeRoute<?>> of(Issuers issuers) {
     return List.of(
-        defined(route(AuthEndpoints.PUT_ISSUER,
-            (call, request) -> one(issuers, issuers.put(call, request.issuer(), request.cas())))),
-        defined(route(AuthEndpoints.CHECK_ISSUER,
-            (call, request) -> one(issuers, issuers.check(call, request.issuer(), request.cas())))),
-        named(route(AuthEndpoints.GET_ISSUER,
-            (call, request) -> one(issuers, issuers.get(call, request.tenant(), request.name())))),
-        named(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> {
+        withDefinitionChecks(route(AuthEndpoints.PUT_ISSUER,
+            (call, request) -> response(issuers, issuers.put(call, request.issuer(), request.cas())))),
+        withDefinitionChecks(route(AuthEndpoints.CHECK_ISSUER,
+            (call, request) -> response(issuers, issuers.check(call, request.issuer(), request.cas())))),
+        withNameChecks(route(AuthEndpoints.GET_ISSUER,
+            (call, request) -> response(issuers, issuers.get(call, request.tenant(), request.name())))),
+        withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> {
           Result<List<Issuer>> all = issuers.list(call, request.tenant());
           return new Result<>(withWarnings(issuers, all.value()), all.position());
-        })).checked(request -> request.name().isEmpty() ? fault(request.tenant()) : "a list request has no name"),
-        named(route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
+        })).validatedBy(request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
+        withNameChecks(route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
             issuers.delete(call, request.tenant(), request.name())))));
   }
 
-  private static SpikeRoute<PutIssuerRequest> defined(SpikeRoute<PutIssuerRequest> route) {
+  private static SpikeRoute<PutIssuerRequest> withDefinitionChecks(SpikeRoute<PutIssuerRequest> route) {
     return route.on(request -> IssuerNames.resource(request.issuer().tenant(), request.issuer().name()))
-        .checked(request -> fault(request.issuer().tenant()));
+        .validatedBy(request -> validationError(request.issuer().tenant()));
   }
 
-  private static SpikeRoute<IssuerRequest> named(SpikeRoute<IssuerRequest> route) {
+  private static SpikeRoute<IssuerRequest> withNameChecks(SpikeRoute<IssuerRequest> route) {
     return route.on(request -> IssuerNames.resource(request.tenant(), request.name()))
-        .checked(request -> IssuerNames.isIssuer(request.name())
-            ? fault(request.tenant())
+        .validatedBy(request -> IssuerNames.isIssuer(request.name())
+            ? validationError(request.tenant())
             : "invalid issuer name: "
                 + "use at most 64 characters in 1 to 3 segments separated by '/'; a segment has letters, digits, '.', '_' "
                 + "and '-' and starts with a letter or digit, and the first cannot be token, cert, spiffe or tenants");
   }
 
-  private static @Nullable String fault(String tenant) {
+  private static @Nullable String validationError(String tenant) {
     return tenant.isEmpty() || TenantPath.NAME.matcher(tenant).matches()
         ? null
         : "invalid tenant name: use 1 to 63 "
             + "lowercase letters, digits and hyphens, starting with a letter or digit";
   }
 
-  private static Result<IssuersAnswer> one(Issuers issuers, Result<Issuer> issuer) {
+  private static Result<IssuersAnswer> response(Issuers issuers, Result<Issuer> issuer) {
     return new Result<>(withWarnings(issuers, List.of(issuer.value())), issuer.position());
   }
 

@@ -50,23 +50,23 @@ public final class OperatorRoutes {
     OperatorRoutes routes = new OperatorRoutes(recovery, keys, verification);
     return List.of(
         rawRoute(OperatorEndpoints.OPERATOR_RECOVER, (call, _) -> routes.recover(call)).inEveryState(),
-        route(OperatorEndpoints.OPERATOR_RESTORE, routes::restore).checked(routes::fault).inEveryState(),
+        route(OperatorEndpoints.OPERATOR_RESTORE, routes::restore).validatedBy(routes::validationError).inEveryState(),
         rawRoute(OperatorEndpoints.OPERATOR_SEAL, (call, _) -> Responses.done(sealing.seal(call))).inEveryState(),
         rawRoute(OperatorEndpoints.OPERATOR_UNSEAL, (call, _) -> Responses.done(sealing.unseal(call))).inEveryState(),
-        route(OperatorEndpoints.OPERATOR_ROTATE, routes::rotate).checked(OperatorRoutes::fault),
-        route(OperatorEndpoints.VERIFY, routes::verify).checked(OperatorRoutes::fault).inEveryState());
+        route(OperatorEndpoints.OPERATOR_ROTATE, routes::rotate).validatedBy(OperatorRoutes::validationError),
+        route(OperatorEndpoints.VERIFY, routes::verify).validatedBy(OperatorRoutes::validationError).inEveryState());
   }
 
   private HttpResponse recover(Call call) throws Exception {
-    Result<RecoveryShards.Shards> given = recovery.recover(call);
+    Result<RecoveryShards.Shards> result = recovery.recover(call);
     SortedMap<Integer, byte[]> copies = new TreeMap<>();
-    try (RecoveryShards.Shards shards = given.value(); RecoverAnswer answer = new RecoverAnswer(copies, null)) {
+    try (RecoveryShards.Shards shards = result.value(); RecoverAnswer response = new RecoverAnswer(copies, null)) {
       shards.all().forEach(shard -> copies.put(shard.index(), shard.value().copy()));
-      return Responses.json(OperatorCodecs.RECOVER_ANSWER.encode(answer), given.position());
+      return Responses.json(OperatorCodecs.RECOVER_ANSWER.encode(response), result.position());
     }
   }
 
-  private @Nullable String fault(RestoreRequest request) {
+  private @Nullable String validationError(RestoreRequest request) {
     int maxIndex = recovery.maxIndex();
     if (request.id() < 1 || request.id() > maxIndex) {
       return "id must be from 1 to " + maxIndex;
@@ -92,8 +92,8 @@ public final class OperatorRoutes {
         receipt.message().isEmpty() ? null : receipt.message(), null);
   }
 
-  private static @Nullable String fault(RotateRequest request) {
-    if (isOfTenant(request)) {
+  private static @Nullable String validationError(RotateRequest request) {
+    if (targetsTenant(request)) {
       if (request.dropOldRecovery()) {
         return "dropOldRecovery applies only to root key rotation";
       }
@@ -107,7 +107,7 @@ public final class OperatorRoutes {
     return request.tenant().isEmpty() ? null : "tenant applies only to tenant key and cipher key rotation";
   }
 
-  private static boolean isOfTenant(RotateRequest request) {
+  private static boolean targetsTenant(RotateRequest request) {
     return request.key().equals(RotateRequest.TENANT) || request.key().equals(RotateRequest.CIPHER);
   }
 
@@ -123,11 +123,11 @@ public final class OperatorRoutes {
     return rotated(new Result<>(root.value().epoch(), root.position()), root.value().progress());
   }
 
-  private static Result<RotateAnswer> rotated(Result<Long> epoch, @Nullable String note) {
-    return new Result<>(new RotateAnswer(epoch.value(), note, null), epoch.position());
+  private static Result<RotateAnswer> rotated(Result<Long> epoch, @Nullable String progress) {
+    return new Result<>(new RotateAnswer(epoch.value(), progress, null), epoch.position());
   }
 
-  private static @Nullable String fault(VerifyRequest request) {
+  private static @Nullable String validationError(VerifyRequest request) {
     byte[] nonce = request.nonce();
     byte[] ciphertext = request.ciphertext();
     if (nonce == null || nonce.length != Crypto.NONCE) {

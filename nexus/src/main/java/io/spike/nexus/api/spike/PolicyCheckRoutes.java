@@ -38,17 +38,17 @@ public final class PolicyCheckRoutes {
   public static List<SpikeRoute<?>> of(PolicyChecks checks) {
     PolicyCheckRoutes routes = new PolicyCheckRoutes(checks);
     return List.of(
-        route(PolicyEndpoints.EXPLAIN, routes::explain).on(ReservedPaths.ACL).about(ExplainRequest::path)
-            .checked(PolicyCheckRoutes::fault),
-        route(PolicyEndpoints.LINT, routes::lint).on(PolicyCheckRoutes::place).checked(PolicyCheckRoutes::fault));
+        route(PolicyEndpoints.EXPLAIN, routes::explain).on(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
+            .validatedBy(PolicyCheckRoutes::validationError),
+        route(PolicyEndpoints.LINT, routes::lint).on(PolicyCheckRoutes::resource).validatedBy(PolicyCheckRoutes::validationError));
   }
 
   /** Linting a tenant's policies is authorized, and denials are recorded, in that tenant. */
-  private static String place(LintRequest request) {
+  private static String resource(LintRequest request) {
     return new TenantPath(request.tenant(), ReservedPaths.ACL).full();
   }
 
-  private static @Nullable String fault(ExplainRequest request) {
+  private static @Nullable String validationError(ExplainRequest request) {
     String path = Validation.secretPath(request.path());
     if (path != null) {
       return path;
@@ -64,11 +64,11 @@ public final class PolicyCheckRoutes {
     }
   }
 
-  private static @Nullable String fault(LintRequest request) {
+  private static @Nullable String validationError(LintRequest request) {
     for (PutPolicyRequest policy : request.policies()) {
-      String fault = PolicyRoutes.draft(policy).fault();
-      if (fault != null) {
-        return "policy '" + policy.name() + "': " + fault;
+      String error = PolicyRoutes.draft(policy).validationError();
+      if (error != null) {
+        return "policy '" + policy.name() + "': " + error;
       }
     }
     return null;
@@ -77,11 +77,11 @@ public final class PolicyCheckRoutes {
   private Result<ExplainAnswer> explain(Call call, ExplainRequest request) throws Exception {
     Result<PolicyChecks.Explained> explained = checks.explain(call, SpiffeId.parse(request.spiffeId()), request.path(),
         Permission.ofWord(request.action()).orElseThrow());
-    return new Result<>(answer(explained.value().decision(),
+    return new Result<>(response(explained.value().decision(),
         explained.value().explanation(), explained.position().clusterEpoch()), explained.position());
   }
 
-  private static ExplainAnswer answer(AuthorizationDecision decision, Explanation explanation, long epoch) {
+  private static ExplainAnswer response(AuthorizationDecision decision, Explanation explanation, long epoch) {
     return switch (decision) {
       case AuthorizationDecision.Allowed(String rule) -> new ExplainAnswer(true, rule, explanation.allowing()
           .filter(policy -> policy.toString().equals(rule)).map(policy -> version(policy, epoch)).orElse(null),

@@ -39,26 +39,26 @@ public final class PolicyRoutes {
   public static List<SpikeRoute<?>> of(Policies policies) {
     PolicyRoutes routes = new PolicyRoutes(policies);
     return List.of(
-        rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).on(ReservedPaths.ACL).about(PutPolicyRequest::name)
-            .checked(request -> draft(request).fault()),
-        route(PolicyEndpoints.GET_POLICY, routes::get).on(ReservedPaths.ACL).about(PolicyIdRequest::id)
-            .checked(PolicyRoutes::fault),
-        rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).on(ReservedPaths.ACL).about(PolicyIdRequest::id)
-            .checked(PolicyRoutes::fault),
+        rawRoute(PolicyEndpoints.PUT_POLICY, routes::put).on(ReservedPaths.ACL).auditedAs(PutPolicyRequest::name)
+            .validatedBy(request -> draft(request).validationError()),
+        route(PolicyEndpoints.GET_POLICY, routes::get).on(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
+            .validatedBy(PolicyRoutes::validationError),
+        rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).on(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
+            .validatedBy(PolicyRoutes::validationError),
         route(PolicyEndpoints.LIST_POLICIES, routes::list).on(ReservedPaths.ACL),
-        route(PolicyEndpoints.POLICY_HISTORY, routes::history).on(ReservedPaths.ACL).about(PolicyHistoryRequest::name)
-            .checked(PolicyRoutes::fault));
+        route(PolicyEndpoints.POLICY_HISTORY, routes::history).on(ReservedPaths.ACL).auditedAs(PolicyHistoryRequest::name)
+            .validatedBy(PolicyRoutes::validationError));
   }
 
   static PolicyDraft draft(PutPolicyRequest request) {
     return new PolicyDraft(request.name(), request.spiffeIdPattern(), request.pathPattern(), request.permissions());
   }
 
-  private static @Nullable String fault(PolicyIdRequest request) {
+  private static @Nullable String validationError(PolicyIdRequest request) {
     return Validation.policyName(request.id());
   }
 
-  private static @Nullable String fault(PolicyHistoryRequest request) {
+  private static @Nullable String validationError(PolicyHistoryRequest request) {
     return request.from() < 0 ? "from must not be negative" : Validation.policyName(request.name());
   }
 

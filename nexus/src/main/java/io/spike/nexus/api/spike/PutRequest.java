@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 final class PutRequest implements AutoCloseable {
 
   private final String path;
-  private final @Nullable String fault;
+  private final @Nullable String keyNameError;
   private final byte[] value;
 
-  private PutRequest(String path, @Nullable String fault, byte[] value) {
+  private PutRequest(String path, @Nullable String keyNameError, byte[] value) {
     this.path = path;
-    this.fault = fault;
+    this.keyNameError = keyNameError;
     this.value = value;
   }
 
   static PutRequest parse(byte[] body) throws BadMessageException {
-    PutSecretRequest sent = SecretCodecs.PUT_REQUEST.decode(body);
-    try (SecretValues values = sent.values()) {
-      return new PutRequest(sent.path(), Validation.keyNames(values), ValuesJson.encode(values));
+    PutSecretRequest request = SecretCodecs.PUT_REQUEST.decode(body);
+    try (SecretValues values = request.values()) {
+      return new PutRequest(request.path(), Validation.keyNames(values), ValuesJson.encode(values));
     }
   }
 
@@ -43,10 +43,10 @@ final class PutRequest implements AutoCloseable {
 
   /** The validation error; null if the path, key names and size are valid. */
   @Nullable
-  String fault() {
-    String ofPath = SecretPaths.fault(path);
-    if (ofPath != null || fault != null) {
-      return ofPath != null ? ofPath : fault;
+  String validationError() {
+    String pathError = SecretPaths.fault(path);
+    if (pathError != null || keyNameError != null) {
+      return pathError != null ? pathError : keyNameError;
     }
     return value.length > Limits.MAX_VALUE_BYTES
         ? "values must be at most " + Limits.MAX_VALUE_BYTES + " bytes of JSON, not " + value.length

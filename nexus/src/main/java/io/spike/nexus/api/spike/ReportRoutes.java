@@ -29,13 +29,13 @@ public final class ReportRoutes {
   public static List<SpikeRoute<?>> of(Reports reports) {
     ReportRoutes routes = new ReportRoutes(reports);
     return List.of(
-        route(AuditEndpoints.AUDIT_DIFF, routes::diff).checked(ReportRoutes::fault),
+        route(AuditEndpoints.AUDIT_DIFF, routes::diff).validatedBy(ReportRoutes::validationError),
         route(AuditEndpoints.AUDIT_WHY, (call, request) -> reports.reasons().why(call, request.reference()))
-            .checked(request -> request.reference().isEmpty() ? "reference must not be empty" : null),
-        route(PolicyEndpoints.SIMULATE_POLICIES, routes::simulate).checked(ReportRoutes::fault));
+            .validatedBy(request -> request.reference().isEmpty() ? "reference must not be empty" : null),
+        route(PolicyEndpoints.SIMULATE_POLICIES, routes::simulate).validatedBy(ReportRoutes::validationError));
   }
 
-  private static @Nullable String fault(DiffRequest request) {
+  private static @Nullable String validationError(DiffRequest request) {
     try {
       AsOf.parse(request.from());
     } catch (IllegalArgumentException e) {
@@ -58,9 +58,9 @@ public final class ReportRoutes {
         request.next());
   }
 
-  private static @Nullable String fault(SimulateRequest request) {
-    return request.policies().stream().filter(policy -> PolicyRoutes.draft(policy).fault() != null).findFirst()
-        .map(policy -> "policy '" + policy.name() + "': " + PolicyRoutes.draft(policy).fault()).orElse(null);
+  private static @Nullable String validationError(SimulateRequest request) {
+    return request.policies().stream().filter(policy -> PolicyRoutes.draft(policy).validationError() != null).findFirst()
+        .map(policy -> "policy '" + policy.name() + "': " + PolicyRoutes.draft(policy).validationError()).orElse(null);
   }
 
   private Result<SimulateAnswer> simulate(Call call, SimulateRequest request) throws Exception {

@@ -58,7 +58,7 @@ final class Responses {
   }
 
   /** Renders failures for a route with its own response format; {@code body} maps a code to the body. */
-  static Function<Failure, HttpResponse> failing(Function<ErrorCode, byte[]> body) {
+  static Function<Failure, HttpResponse> failureRenderer(Function<ErrorCode, byte[]> body) {
     // SPIKE sends this before routing, so it has the same format on every route.
     return failure -> failure.code() == ErrorCode.STATE_NOT_READY
         ? failed(failure)

@@ -53,9 +53,9 @@ public final class SecretEditRoutes {
     SecretEditRoutes routes = new SecretEditRoutes(secrets);
     return List.of(
         route(SecretEndpoints.WRITE_SECRET, routes::write).on(WriteSecretRequest::path)
-            .checked(SecretEditRoutes::fault),
+            .validatedBy(SecretEditRoutes::validationError),
         route(SecretEndpoints.WRITE_JSON, routes::writeJson).on(WriteJsonRequest::path)
-            .checked(request -> request.data() == null
+            .validatedBy(request -> request.data() == null
                 ? "data must be a JSON object"
                 : SecretPaths.fault(request.path())),
         routes.versions(SecretEndpoints.DELETE_VERSIONS, Action.DELETE),
@@ -69,10 +69,10 @@ public final class SecretEditRoutes {
       Result<Long> current = secrets.change(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
           new VersionChange(action, request.versions(), request.all(), request.cas()));
       return current.map(version -> new RemoveVersionsAnswer(version, null));
-    }).on(RemoveVersionsRequest::path).checked(request -> SecretRoutes.fault(request.path(), request.versions()));
+    }).on(RemoveVersionsRequest::path).validatedBy(request -> SecretRoutes.validationError(request.path(), request.versions()));
   }
 
-  private static @Nullable String fault(WriteSecretRequest request) {
+  private static @Nullable String validationError(WriteSecretRequest request) {
     String path = SecretPaths.fault(request.path());
     if (path != null) {
       return path;
@@ -84,13 +84,13 @@ public final class SecretEditRoutes {
   }
 
   private Result<WriteSecretAnswer> write(Call call, WriteSecretRequest request) throws Exception {
-    TenantPath place = TenantPath.parse(request.path());
+    TenantPath path = TenantPath.parse(request.path());
     Result<SecretService.Found> written = request.patch()
-        ? secrets.patch(call, place, VersionSelection.CURRENT, json -> patched(json, request), arguments(request),
+        ? secrets.patch(call, path, VersionSelection.CURRENT, json -> applyPatch(json, request), arguments(request),
             request.cas())
-        : whole(call, place, ValuesJson.encode(request.values()), request.cas());
-    SecretValues now = request.values();
-    return response(call, place, written, request.patch() ? null : now == null ? Set.of() : now.names(),
+        : writeAll(call, path, ValuesJson.encode(request.values()), request.cas());
+    SecretValues values = request.values();
+    return response(call, path, written, request.patch() ? null : values == null ? Set.of() : values.names(),
         request.removedKeys());
   }
 
@@ -101,55 +101,55 @@ public final class SecretEditRoutes {
   }
 
   private Result<WriteSecretAnswer> writeJson(Call call, WriteJsonRequest request) throws Exception {
-    TenantPath place = TenantPath.parse(request.path());
+    TenantPath path = TenantPath.parse(request.path());
     RawJson data = RawJson.of(Objects.requireNonNull(request.data()));
     Map<String, RawJson> members = data.members();
     if (!request.patch()) {
-      return response(call, place, whole(call, place, data.bytes(), request.cas()), members.keySet(), List.of());
+      return response(call, path, writeAll(call, path, data.bytes(), request.cas()), members.keySet(), List.of());
     }
-    Result<SecretService.Found> written = secrets.patch(call, place, VersionSelection.CURRENT,
-        json -> limited(RawJson.of(json).patched(data)), new RequestDigest().addText("merge").addAndWipe(data.bytes()),
+    Result<SecretService.Found> written = secrets.patch(call, path, VersionSelection.CURRENT,
+        json -> requireSizeLimit(RawJson.of(json).patched(data)), new RequestDigest().addText("merge").addAndWipe(data.bytes()),
         request.cas());
-    return response(call, place, written, null,
+    return response(call, path, written, null,
         members.entrySet().stream().filter(member -> member.getValue().isNull()).map(Map.Entry::getKey).toList());
   }
 
   /** @param keys those of the new version; null for a patch, which loses only the keys that it removes */
-  private Result<WriteSecretAnswer> response(Call call, TenantPath place, Result<SecretService.Found> written,
+  private Result<WriteSecretAnswer> response(Call call, TenantPath path, Result<SecretService.Found> written,
       @Nullable Set<String> keys, List<String> removedKeys) throws Exception {
     SecretState.Version version = written.value().version();
-    try (SecretValue replaced = secrets.replacedBy(call, place, version)) {
+    try (SecretValue replaced = secrets.replacedBy(call, path, version)) {
       Set<String> before = Set.copyOf(SecretNameRoutes.keys(replaced));
       List<String> lost = keys == null ? List.of() : without(before, keys);
       List<String> missing = replaced == null ? List.of() : without(removedKeys, before);
-      List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, place) : List.of();
+      List<String> neighbours = version.number() == 1 ? secrets.names().neighbours(call, path) : List.of();
       String warning = AttributeRules.validityWarning(written.value().metadata().attributes(), Instant.now());
       return new Result<>(new WriteSecretAnswer(version.number(), lost, missing, neighbours,
-          warning.isEmpty() ? slashWarning(place, version) : warning, null),
+          warning.isEmpty() ? slashWarning(path, version) : warning, null),
           written.position());
     }
   }
 
-  private static String slashWarning(TenantPath place, SecretState.Version version) {
-    return version.number() == 1 && (place.path().startsWith("/") || place.path().endsWith("/"))
+  private static String slashWarning(TenantPath path, SecretState.Version version) {
+    return version.number() == 1 && (path.path().startsWith("/") || path.path().endsWith("/"))
         ? "the path starts or ends with a slash, so Vault clients cannot read this secret; use 'spike secret move' to "
             + "rename it"
         : "";
   }
 
   /** Wipes {@code json}. */
-  private Result<SecretService.Found> whole(Call call, TenantPath place, byte[] json, OptionalLong cas)
+  private Result<SecretService.Found> writeAll(Call call, TenantPath path, byte[] json, OptionalLong cas)
       throws Exception {
     try {
-      return secrets.write(call, place, VersionSelection.CURRENT, limited(json), cas);
+      return secrets.write(call, path, VersionSelection.CURRENT, requireSizeLimit(json), cas);
     } finally {
       Crypto.wipe(json);
     }
   }
 
-  private static byte[] patched(byte[] json, WriteSecretRequest request) throws BadMessageException, Failure {
+  private static byte[] applyPatch(byte[] json, WriteSecretRequest request) throws BadMessageException, Failure {
     if (!ValuesJson.hasOnlyStrings(json)) {
-      return patchedAsItIs(json, request);
+      return patchKeepingTypes(json, request);
     }
     try (SecretValues old = ValuesJson.decode(json)) {
       Map<String, byte[]> merged = new HashMap<>();
@@ -157,12 +157,12 @@ public final class SecretEditRoutes {
       request.removedKeys().forEach(merged::remove);
       copy(request.values(), merged);
       // The merged values share their arrays with the two inputs, which wipe them.
-      return limited(ValuesJson.encode(SecretValues.owning(merged)));
+      return requireSizeLimit(ValuesJson.encode(SecretValues.owning(merged)));
     }
   }
 
   /** Keeps the values that the patch does not name unchanged, even if they are not strings. */
-  private static byte[] patchedAsItIs(byte[] json, WriteSecretRequest request) throws Failure {
+  private static byte[] patchKeepingTypes(byte[] json, WriteSecretRequest request) throws Failure {
     SequencedMap<String, RawJson> merged = RawJson.of(json).members();
     request.removedKeys().forEach(merged::remove);
     byte[] changes = ValuesJson.encode(request.values());
@@ -171,7 +171,7 @@ public final class SecretEditRoutes {
       if (changed.isObject()) {
         merged.putAll(changed.members());
       }
-      return limited(RawJson.object(merged));
+      return requireSizeLimit(RawJson.object(merged));
     } finally {
       Crypto.wipe(changes);
     }
@@ -189,7 +189,7 @@ public final class SecretEditRoutes {
     }
   }
 
-  static byte[] limited(byte[] json) throws Failure {
+  static byte[] requireSizeLimit(byte[] json) throws Failure {
     if (json.length > Limits.MAX_VALUE_BYTES) {
       Crypto.wipe(json);
       throw Failure

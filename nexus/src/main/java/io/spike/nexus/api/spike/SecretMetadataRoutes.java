@@ -45,9 +45,9 @@ public final class SecretMetadataRoutes {
     SecretMetadataRoutes routes = new SecretMetadataRoutes(secrets);
     return List.of(
         SpikeRoute.route(SecretEndpoints.READ_METADATA, routes::read).on(ReadMetadataRequest::path)
-            .checked(request -> SecretPaths.fault(request.path())),
+            .validatedBy(request -> SecretPaths.fault(request.path())),
         SpikeRoute.route(SecretEndpoints.WRITE_METADATA, routes::write).on(WriteMetadataRequest::path)
-            .checked(SecretMetadataRoutes::fault));
+            .validatedBy(SecretMetadataRoutes::validationError));
   }
 
   private Result<ReadMetadataResponse> read(Call call, ReadMetadataRequest request) throws Exception {
@@ -61,7 +61,7 @@ public final class SecretMetadataRoutes {
     });
   }
 
-  private static @Nullable String fault(WriteMetadataRequest request) {
+  private static @Nullable String validationError(WriteMetadataRequest request) {
     Long maxVersions = request.maxVersions();
     if (maxVersions != null && (maxVersions < 0 || maxVersions > SecretCommand.MAX_VERSIONS_KEPT)) {
       return "maxVersions must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT + ", not " + maxVersions;

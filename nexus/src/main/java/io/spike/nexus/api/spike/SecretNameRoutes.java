@@ -44,10 +44,10 @@ public final class SecretNameRoutes {
   public static List<SpikeRoute<?>> of(SecretService secrets) {
     SecretNameRoutes routes = new SecretNameRoutes(secrets);
     return List.of(
-        route(SecretEndpoints.SECRET_NAMES, routes::names).on(ReservedPaths.SECRETS).about(ListNamesRequest::prefix)
-            .checked(request -> limitFault(request.limit())),
+        route(SecretEndpoints.SECRET_NAMES, routes::names).on(ReservedPaths.SECRETS).auditedAs(ListNamesRequest::prefix)
+            .validatedBy(request -> limitFault(request.limit())),
         route(SecretEndpoints.SECRET_DETAILS, routes::details).on(GetSecretRequest::path)
-            .checked(request -> SecretPaths.fault(request.path())));
+            .validatedBy(request -> SecretPaths.fault(request.path())));
   }
 
   static @Nullable String limitFault(long limit) {
@@ -67,8 +67,8 @@ public final class SecretNameRoutes {
   }
 
   private Result<SecretDetails> details(Call call, GetSecretRequest request) throws Exception {
-    TenantPath place = TenantPath.parse(request.path());
-    Result<SecretDescription> found = secrets.describe(call, place, VersionSelection.CURRENT,
+    TenantPath path = TenantPath.parse(request.path());
+    Result<SecretDescription> found = secrets.describe(call, path, VersionSelection.CURRENT,
         Limits.MAX_VERSIONS_DESCRIBED);
     try (SecretDescription described = found.value()) {
       SecretState secret = described.secret();
@@ -76,7 +76,7 @@ public final class SecretNameRoutes {
       for (SecretDescription.Version version : described.versions()) {
         versions.add(version(version));
       }
-      return new Result<>(new SecretDetails(place.full(), secret.current(),
+      return new Result<>(new SecretDetails(path.full(), secret.current(),
           described.maxVersions(), Clocks.instant(secret.created()), Clocks.instant(secret.updated()),
           described.lastRead(), secret.casRequired(),
           secret.lifetime() == 0 ? "" : GoDuration.format(Duration.ofNanos(secret.lifetime())),

@@ -54,16 +54,16 @@ public final class SecretRoutes {
     SecretRoutes routes = new SecretRoutes(secrets, imports);
     return List.of(
         parsedRoute(SecretEndpoints.PUT_SECRET, PutRequest::parse, routes::put).on(PutRequest::path)
-            .checked(PutRequest::fault),
+            .validatedBy(PutRequest::validationError),
         routes.versions(SecretEndpoints.DELETE_SECRET, Action.DELETE),
         routes.versions(SecretEndpoints.UNDELETE_SECRET, Action.UNDELETE),
         routes.versions(SecretEndpoints.DESTROY_SECRET, Action.DESTROY),
-        rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path).checked(SecretRoutes::fault),
-        rawRoute(SecretEndpoints.READ_JSON, routes::readJson).on(GetSecretRequest::path).checked(SecretRoutes::fault),
+        rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path).validatedBy(SecretRoutes::validationError),
+        rawRoute(SecretEndpoints.READ_JSON, routes::readJson).on(GetSecretRequest::path).validatedBy(SecretRoutes::validationError),
         route(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).on(ReservedPaths.SECRETS),
-        route(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path).checked(SecretRoutes::fault),
-        parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::take).on(ImportRequest::path)
-            .checked(ImportRequest::fault));
+        route(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path).validatedBy(SecretRoutes::validationError),
+        parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::importVersion).on(ImportRequest::path)
+            .validatedBy(ImportRequest::validationError));
   }
 
   private SpikeRoute<SecretVersionsRequest> versions(Endpoint<SecretVersionsRequest, ?> endpoint,
@@ -71,18 +71,18 @@ public final class SecretRoutes {
     return rawRoute(endpoint,
         (call, request) -> Responses.done(secrets.change(call, TenantPath.parse(request.path()),
             VersionSelection.CURRENT, VersionChange.of(action, request.versions())).position()))
-        .on(SecretVersionsRequest::path).checked(SecretRoutes::fault);
+        .on(SecretVersionsRequest::path).validatedBy(SecretRoutes::validationError);
   }
 
-  private static @Nullable String fault(GetSecretRequest request) {
+  private static @Nullable String validationError(GetSecretRequest request) {
     return SecretPaths.fault(request.path());
   }
 
-  private static @Nullable String fault(SecretVersionsRequest request) {
-    return fault(request.path(), request.versions());
+  private static @Nullable String validationError(SecretVersionsRequest request) {
+    return validationError(request.path(), request.versions());
   }
 
-  static @Nullable String fault(String path, List<Long> versions) {
+  static @Nullable String validationError(String path, List<Long> versions) {
     return versions.size() > MAX_VERSIONS_NAMED
         ? "versions must have at most " + MAX_VERSIONS_NAMED + " elements, not " + versions.size()
         : SecretPaths.fault(path);
@@ -136,7 +136,7 @@ public final class SecretRoutes {
         found.position());
   }
 
-  private HttpResponse take(Call call, ImportRequest request) throws Exception {
+  private HttpResponse importVersion(Call call, ImportRequest request) throws Exception {
     Result<Boolean> imported = request.dryRun()
         ? imports.rehearse(call, request.version())
         : imports.take(call, request.version());

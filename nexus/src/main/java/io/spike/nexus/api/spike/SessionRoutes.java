@@ -128,7 +128,7 @@ public final class SessionRoutes {
     if (text.isPresent()) {
       Optional<Token> token = tokens.find(text.get());
       if (token.isEmpty()) {
-        throw call.permissions().invalidToken(tokens.whyInvalid(text.get()));
+        throw call.permissions().invalidToken(tokens.invalidReason(text.get()));
       }
       expires = expiry(token.get());
     }

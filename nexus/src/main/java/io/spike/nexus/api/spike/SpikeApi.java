@@ -32,7 +32,7 @@ public final class SpikeApi implements Api {
   private static final String POST = "POST";
   private static final String OCTETS = "application/octet-stream";
   /** The maximum length of a method, path or action echoed in a response. */
-  private static final int MAX_REPEATED = 100;
+  private static final int MAX_ECHOED = 100;
 
   private final List<SpikeRoute<?>> all;
   private final PathTable<List<SpikeRoute<?>>> table;
@@ -47,11 +47,11 @@ public final class SpikeApi implements Api {
     this.all = List.copyOf(routes);
     Map<String, List<SpikeRoute<?>>> byPath = new HashMap<>();
     for (SpikeRoute<?> route : all) {
-      List<SpikeRoute<?>> there = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
-      if (there.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.octets()))) {
+      List<SpikeRoute<?>> candidates = byPath.computeIfAbsent(route.path(), _ -> new ArrayList<>());
+      if (candidates.stream().anyMatch(other -> serves(other, route.method(), route.action(), route.octets()))) {
         throw new IllegalArgumentException(route.method() + " " + route.path() + " is registered twice");
       }
-      there.add(route);
+      candidates.add(route);
     }
     this.table = new PathTable<>(byPath);
   }
@@ -89,27 +89,27 @@ public final class SpikeApi implements Api {
       return match;
     }
     if (match == null && !POST.equals(request.method())) {
-      throw Failure.badRequest(named(request) + " is not a known route: the method must be POST");
+      throw Failure.badRequest(describe(request) + " is not a known route: the method must be POST");
     }
     if (notReady.isPresent()) {
       throw notReady.get();
     }
     if (match == null) {
-      throw Failure.badRequest("unknown route " + named(request));
+      throw Failure.badRequest("unknown route " + describe(request));
     }
     return match;
   }
 
   private @Nullable Match<?> match(HttpRequest request) throws Failure {
-    Optional<PathTable.Found<List<SpikeRoute<?>>>> there = table.find(request.path());
-    if (there.isEmpty()) {
+    Optional<PathTable.Found<List<SpikeRoute<?>>>> candidates = table.find(request.path());
+    if (candidates.isEmpty()) {
       return null;
     }
     // SPIKE requires an exact match, without parameters.
     boolean octets = request.header("Content-Type").filter(OCTETS::equals).isPresent();
     String action = action(request);
     Match<?> match = null;
-    for (SpikeRoute<?> route : there.get().value()) {
+    for (SpikeRoute<?> route : candidates.get().value()) {
       // Most routes ignore the content type.
       if (serves(route, request.method(), action, octets)) {
         return new Match<>(route.route());
@@ -127,17 +127,17 @@ public final class SpikeApi implements Api {
     return request.query(Routes.ACTION).orElse("");
   }
 
-  private String named(HttpRequest request) {
-    return start(request.method()) + " " + target(request);
+  private String describe(HttpRequest request) {
+    return truncate(request.method()) + " " + target(request);
   }
 
   @Override
   public String target(HttpRequest request) {
-    return Routes.withAction(start(request.path()), start(action(request)));
+    return Routes.withAction(truncate(request.path()), truncate(action(request)));
   }
 
-  private static String start(String text) {
-    return text.length() <= MAX_REPEATED ? text : text.substring(0, MAX_REPEATED) + "...";
+  private static String truncate(String text) {
+    return text.length() <= MAX_ECHOED ? text : text.substring(0, MAX_ECHOED) + "...";
   }
 
   @Override

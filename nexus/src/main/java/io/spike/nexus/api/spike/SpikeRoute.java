@@ -66,7 +66,7 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   }
 
   private static <Q> SpikeRoute<Q> bind(Endpoint<?, ?> endpoint, Route<Q> route) {
-    return new SpikeRoute<>(endpoint, route.failing(Responses.failing(endpoint::errorBody)));
+    return new SpikeRoute<>(endpoint, route.failing(Responses.failureRenderer(endpoint::errorBody)));
   }
 
   private static Operation operation(Endpoint<?, ?> endpoint) {
@@ -84,12 +84,12 @@ public record SpikeRoute<Q>(Endpoint<?, ?> endpoint, Route<Q> route) {
   }
 
   /** Records {@code subject} in place of the resource. Call it after {@link #on}. */
-  SpikeRoute<Q> about(Function<Q, String> subject) {
+  SpikeRoute<Q> auditedAs(Function<Q, String> subject) {
     return new SpikeRoute<>(endpoint, route.about(subject));
   }
 
   /** Validates a request after authorization: {@code validator} returns the message of a 400 response, or null. */
-  SpikeRoute<Q> checked(Function<Q, @Nullable String> validator) {
+  SpikeRoute<Q> validatedBy(Function<Q, @Nullable String> validator) {
     return new SpikeRoute<>(endpoint, route.checked(validator));
   }
 

@@ -24,23 +24,23 @@ public final class TenantGrantRoutes {
   public static List<SpikeRoute<?>> of(OperatorGrants grants) {
     return List.of(
         route(TenantEndpoints.BREAK_GLASS,
-            (call, request) -> answer(
-                grants.give(call, request.name(), request.reason().strip(), Duration.ofSeconds(request.seconds()))))
-            .on(Routes.TENANTS).about(TenantGrantRequest::name).checked(TenantGrantRoutes::fault),
-        route(TenantEndpoints.LIST_GRANTS, (call, request) -> answer(grants.all(call, request.name())))
-            .on(Routes.TENANTS).about(TenantGrantRequest::name));
+            (call, request) -> response(
+                grants.grantAccess(call, request.name(), request.reason().strip(), Duration.ofSeconds(request.seconds()))))
+            .on(Routes.TENANTS).auditedAs(TenantGrantRequest::name).validatedBy(TenantGrantRoutes::validationError),
+        route(TenantEndpoints.LIST_GRANTS, (call, request) -> response(grants.all(call, request.name())))
+            .on(Routes.TENANTS).auditedAs(TenantGrantRequest::name));
   }
 
-  private static @Nullable String fault(TenantGrantRequest asked) {
-    if (asked.reason().isBlank() || asked.reason().getBytes(StandardCharsets.UTF_8).length > Limits.MAX_PATH_BYTES) {
+  private static @Nullable String validationError(TenantGrantRequest request) {
+    if (request.reason().isBlank() || request.reason().getBytes(StandardCharsets.UTF_8).length > Limits.MAX_PATH_BYTES) {
       return "reason is required and must be at most " + Limits.MAX_PATH_BYTES + " bytes";
     }
-    return asked.seconds() < 0 || asked.seconds() > OperatorGrants.LONGEST.toSeconds()
-        ? "seconds must be 0 to " + OperatorGrants.LONGEST.toSeconds() + ", not " + asked.seconds()
+    return request.seconds() < 0 || request.seconds() > OperatorGrants.MAX_DURATION.toSeconds()
+        ? "seconds must be 0 to " + OperatorGrants.MAX_DURATION.toSeconds() + ", not " + request.seconds()
         : null;
   }
 
-  private static Result<TenantGrantsAnswer> answer(Result<List<OperatorGrants.Grant>> grants) {
+  private static Result<TenantGrantsAnswer> response(Result<List<OperatorGrants.Grant>> grants) {
     return new Result<>(new TenantGrantsAnswer(grants.value().stream()
         .map(grant -> new TenantGrantsAnswer.Grant(position(grant.position()), grant.time(), grant.until(),
             grant.actor(),

@@ -23,22 +23,22 @@ public final class TenantKeyRoutes {
   private static final int MAX_SHARDS = 255;
 
   private final TenantKeyHolding keys;
-  private final TenantLifecycle life;
+  private final TenantLifecycle lifecycle;
 
-  private TenantKeyRoutes(TenantKeyHolding keys, TenantLifecycle life) {
+  private TenantKeyRoutes(TenantKeyHolding keys, TenantLifecycle lifecycle) {
     this.keys = keys;
-    this.life = life;
+    this.lifecycle = lifecycle;
   }
 
-  public static List<SpikeRoute<?>> of(TenantKeyHolding keys, TenantLifecycle life) {
-    TenantKeyRoutes routes = new TenantKeyRoutes(keys, life);
+  public static List<SpikeRoute<?>> of(TenantKeyHolding keys, TenantLifecycle lifecycle) {
+    TenantKeyRoutes routes = new TenantKeyRoutes(keys, lifecycle);
     return List.of(
-        route(TenantEndpoints.HOLD_TENANT_KEY, routes::hold).on(Routes.TENANTS).about(TenantKeyRequest::name)
-            .checked(TenantKeyRoutes::shareSetFault),
-        route(TenantEndpoints.RETURN_TENANT_KEY, routes::giveBack).on(Routes.TENANTS).about(TenantKeyRequest::name)
-            .checked(TenantKeyRoutes::fault),
-        route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::shard).on(Routes.TENANTS).about(TenantKeyRequest::name)
-            .checked(TenantKeyRoutes::shardFault));
+        route(TenantEndpoints.HOLD_TENANT_KEY, routes::hold).on(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+            .validatedBy(TenantKeyRoutes::shareSetError),
+        route(TenantEndpoints.RETURN_TENANT_KEY, routes::returnKey).on(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+            .validatedBy(TenantKeyRoutes::validationError),
+        route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::submitShard).on(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+            .validatedBy(TenantKeyRoutes::shardError));
   }
 
   private static SortedMap<Integer, byte[]> shards(TenantKeyRequest request) {
@@ -46,24 +46,24 @@ public final class TenantKeyRoutes {
     return shards == null ? new TreeMap<>() : shards;
   }
 
-  private static @Nullable String fault(TenantKeyRequest request) {
+  private static @Nullable String validationError(TenantKeyRequest request) {
     return TenantPath.NAME.matcher(request.name()).matches()
         ? null
         : "name must be 1 to 63 lowercase letters, digits and hyphens, and must not start with a hyphen";
   }
 
-  private static @Nullable String shareSetFault(TenantKeyRequest request) {
+  private static @Nullable String shareSetError(TenantKeyRequest request) {
     int count = shards(request).size();
     if (count < 1 || count > MAX_SHARDS || shards(request).lastKey() != count) {
       return "shards must contain 1 to " + MAX_SHARDS + " shards, numbered consecutively from 1";
     }
     return request.threshold() < 1 || request.threshold() > count
         ? "threshold must be from 1 to the number of shards, " + count + ", not " + request.threshold()
-        : fault(request);
+        : validationError(request);
   }
 
-  private static @Nullable String shardFault(TenantKeyRequest request) {
-    return shards(request).size() == 1 ? fault(request) : "shards must contain exactly one shard";
+  private static @Nullable String shardError(TenantKeyRequest request) {
+    return shards(request).size() == 1 ? validationError(request) : "shards must contain exactly one shard";
   }
 
   private Result<TenantAnswer> hold(Call call, TenantKeyRequest request) throws Exception {
@@ -71,18 +71,18 @@ public final class TenantKeyRoutes {
     return tenant(call, request.name());
   }
 
-  private Result<TenantAnswer> giveBack(Call call, TenantKeyRequest request) throws Exception {
-    keys.giveBack(call, request.name());
+  private Result<TenantAnswer> returnKey(Call call, TenantKeyRequest request) throws Exception {
+    keys.returnKey(call, request.name());
     return tenant(call, request.name());
   }
 
   private Result<TenantAnswer> tenant(Call call, String name) throws Exception {
-    return life.get(call, name).map(tenant -> TenantRoutes.answer(List.of(tenant)));
+    return lifecycle.get(call, name).map(tenant -> TenantRoutes.response(List.of(tenant)));
   }
 
-  private Result<RestoreAnswer> shard(Call call, TenantKeyRequest request) throws Exception {
+  private Result<RestoreAnswer> submitShard(Call call, TenantKeyRequest request) throws Exception {
     SortedMap<Integer, byte[]> one = shards(request);
-    return keys.give(call, request.name(), one.firstKey(), List.copyOf(one.values()).getFirst())
+    return keys.submitShard(call, request.name(), one.firstKey(), List.copyOf(one.values()).getFirst())
         .map(OperatorRoutes::progress);
   }
 }

@@ -45,20 +45,20 @@ public final class TenantMoveRoutes {
   public static List<SpikeRoute<?>> of(TenantRestore restore, TenantExport exports, TenantImport imports) {
     TenantMoveRoutes routes = new TenantMoveRoutes(restore, exports, imports);
     return List.of(
-        route(TenantEndpoints.TENANT_RESTORE, routes::restore).on(request -> TenantRestore.example(request.path()))
-            .about(TenantRestoreRequest::path).checked(TenantMoveRoutes::fault),
+        route(TenantEndpoints.TENANT_RESTORE, routes::restore).on(request -> TenantRestore.samplePath(request.path()))
+            .auditedAs(TenantRestoreRequest::path).validatedBy(TenantMoveRoutes::validationError),
         route(TenantEndpoints.TENANT_IMPORT_KEY, (_, _) -> exports.importKey().map(key -> key + "\n")).inEveryState(),
-        route(TenantEndpoints.TENANT_EXPORT, routes::export).on(request -> TenantRestore.example(root(request)))
-            .about(TenantMoveRoutes::root).checked(TenantMoveRoutes::fault),
-        route(TenantEndpoints.TENANT_IMPORT, routes::take).on(Routes.TENANTS)
-            .checked(request -> request.part() == null ? "part is required" : null));
+        route(TenantEndpoints.TENANT_EXPORT, routes::export).on(request -> TenantRestore.samplePath(root(request)))
+            .auditedAs(TenantMoveRoutes::root).validatedBy(TenantMoveRoutes::validationError),
+        route(TenantEndpoints.TENANT_IMPORT, routes::importChunk).on(Routes.TENANTS)
+            .validatedBy(request -> request.part() == null ? "part is required" : null));
   }
 
   private static String root(TenantExportRequest request) {
     return "tenants/" + request.name() + "/";
   }
 
-  private static @Nullable String fault(TenantExportRequest request) {
+  private static @Nullable String validationError(TenantExportRequest request) {
     if (!TenantPath.NAME.matcher(request.name()).matches()) {
       return "name must be a valid tenant name";
     }
@@ -71,30 +71,30 @@ public final class TenantMoveRoutes {
   }
 
   private Result<TenantExportAnswer> export(Call call, TenantExportRequest request) throws Exception {
-    Result<TenantExport.Part> part = exports.part(call, request.name(), ImportKey.parse(request.taker()),
+    Result<TenantExport.Chunk> chunk = exports.exportChunk(call, request.name(), ImportKey.parse(request.taker()),
         request.after());
-    return new Result<>(new TenantExportAnswer(part.value().encrypted(),
-        part.value().next(), part.value().secrets(), part.value().versions(),
-        part.value().notCarried().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
-        null), part.position());
+    return new Result<>(new TenantExportAnswer(chunk.value().encrypted(),
+        chunk.value().next(), chunk.value().secrets(), chunk.value().versions(),
+        chunk.value().notCarried().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
+        null), chunk.position());
   }
 
-  private Result<TenantImportAnswer> take(Call call, TenantImportRequest request) throws Exception {
-    Result<TenantImport.Taken> result = imports.take(call, Objects.requireNonNull(request.part()), request.logKey(),
+  private Result<TenantImportAnswer> importChunk(Call call, TenantImportRequest request) throws Exception {
+    Result<TenantImport.Imported> result = imports.importChunk(call, Objects.requireNonNull(request.part()), request.logKey(),
         request.dryRun());
-    TenantImport.Taken taken = result.value();
-    Origin origin = taken.origin();
+    TenantImport.Imported imported = result.value();
+    Origin origin = imported.origin();
     return new Result<>(new TenantImportAnswer(origin.tenant(), origin.logKey(),
         position(origin.position()), Clocks.instant(origin.time()), HexFormat.of().formatHex(origin.file()),
-        taken.number(), taken.last(), taken.versions().carried(), taken.versions().there(),
-        taken.policies().carried(), taken.policies().there(),
-        taken.losses().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
-        taken.history().length == 0 ? null : taken.history(), taken.warnings(), null),
+        imported.number(), imported.last(), imported.versions().imported(), imported.versions().existing(),
+        imported.policies().imported(), imported.policies().existing(),
+        imported.losses().stream().map(loss -> new TenantImportAnswer.Loss(loss.what(), loss.why())).toList(),
+        imported.history().length == 0 ? null : imported.history(), imported.warnings(), null),
         result.position());
   }
 
-  private static @Nullable String fault(TenantRestoreRequest request) {
-    String path = SecretPaths.fault(TenantRestore.example(request.path()));
+  private static @Nullable String validationError(TenantRestoreRequest request) {
+    String path = SecretPaths.fault(TenantRestore.samplePath(request.path()));
     if (path != null) {
       return path;
     }
@@ -116,10 +116,10 @@ public final class TenantMoveRoutes {
   }
 
   private Result<TenantRestoreAnswer> restore(Call call, TenantRestoreRequest request) throws Exception {
-    Result<TenantRestore.Page> page = restore.restore(call, new TenantRestore.Wanted(request.path(),
+    Result<TenantRestore.Page> page = restore.restore(call, new TenantRestore.Request(request.path(),
         AsOf.parse(request.to()), position(request.seen()), request.after(), request.dryRun()));
     return new Result<>(new TenantRestoreAnswer(position(page.value().to()),
-        position(page.value().seen()), page.value().changes(), page.value().next(), null), page.position());
+        position(page.value().seen()), page.value().changes(), page.value().nextPath(), null), page.position());
   }
 
   private static Position position(LogPosition position) {

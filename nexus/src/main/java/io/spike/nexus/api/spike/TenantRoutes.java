@@ -35,45 +35,45 @@ import org.jspecify.annotations.Nullable;
 public final class TenantRoutes {
 
   private static final int MAX_LABELS = 100;
-  private static final int LONGEST_TEXT = 250;
+  private static final int MAX_TEXT_LENGTH = 250;
 
-  private final TenantLifecycle life;
+  private final TenantLifecycle lifecycle;
 
   private final Policies policies;
 
-  private TenantRoutes(TenantLifecycle life, Policies policies) {
-    this.life = life;
+  private TenantRoutes(TenantLifecycle lifecycle, Policies policies) {
+    this.lifecycle = lifecycle;
     this.policies = policies;
   }
 
   /** An operation on a tenant; the response shows its new state. */
   @FunctionalInterface
-  private interface Act {
-    Result<TenantView> on(Call call, TenantRequest request) throws Exception;
+  private interface TenantAction {
+    Result<TenantView> apply(Call call, TenantRequest request) throws Exception;
   }
 
-  public static List<SpikeRoute<?>> of(TenantLifecycle life, Policies policies) {
-    TenantRoutes routes = new TenantRoutes(life, policies);
+  public static List<SpikeRoute<?>> of(TenantLifecycle lifecycle, Policies policies) {
+    TenantRoutes routes = new TenantRoutes(lifecycle, policies);
     return List.of(
-        one(TenantEndpoints.CREATE_TENANT, routes::create),
-        one(TenantEndpoints.GET_TENANT, (call, request) -> life.get(call, request.name())),
-        one(TenantEndpoints.UPDATE_TENANT, routes::update),
-        one(TenantEndpoints.SUSPEND_TENANT,
-            (call, request) -> life.set(call, request.name(), TenantSetting.SUSPENDED, true)),
-        one(TenantEndpoints.RESUME_TENANT,
-            (call, request) -> life.set(call, request.name(), TenantSetting.SUSPENDED, false)),
-        one(TenantEndpoints.CLOSE_TENANT, (call, request) -> life.close(call, request.name(), true)),
-        one(TenantEndpoints.OPEN_TENANT, (call, request) -> life.close(call, request.name(), false)),
-        one(TenantEndpoints.SEAL_TENANT, (call, request) -> life.seal(call, request.name())),
-        one(TenantEndpoints.UNSEAL_TENANT, (call, request) -> life.unseal(call, request.name())),
-        one(TenantEndpoints.ERASE_TENANT,
-            (call, request) -> life.erase(call, request.name(), request.confirm())),
-        route(TenantEndpoints.LIST_TENANTS, (call, _) -> life.list(call).map(TenantRoutes::answer)));
+        tenantRoute(TenantEndpoints.CREATE_TENANT, routes::create),
+        tenantRoute(TenantEndpoints.GET_TENANT, (call, request) -> lifecycle.get(call, request.name())),
+        tenantRoute(TenantEndpoints.UPDATE_TENANT, routes::update),
+        tenantRoute(TenantEndpoints.SUSPEND_TENANT,
+            (call, request) -> lifecycle.set(call, request.name(), TenantSetting.SUSPENDED, true)),
+        tenantRoute(TenantEndpoints.RESUME_TENANT,
+            (call, request) -> lifecycle.set(call, request.name(), TenantSetting.SUSPENDED, false)),
+        tenantRoute(TenantEndpoints.CLOSE_TENANT, (call, request) -> lifecycle.close(call, request.name(), true)),
+        tenantRoute(TenantEndpoints.OPEN_TENANT, (call, request) -> lifecycle.close(call, request.name(), false)),
+        tenantRoute(TenantEndpoints.SEAL_TENANT, (call, request) -> lifecycle.seal(call, request.name())),
+        tenantRoute(TenantEndpoints.UNSEAL_TENANT, (call, request) -> lifecycle.unseal(call, request.name())),
+        tenantRoute(TenantEndpoints.ERASE_TENANT,
+            (call, request) -> lifecycle.erase(call, request.name(), request.confirm())),
+        route(TenantEndpoints.LIST_TENANTS, (call, _) -> lifecycle.list(call).map(TenantRoutes::response)));
   }
 
-  private static SpikeRoute<TenantRequest> one(Endpoint<TenantRequest, TenantAnswer> endpoint, Act act) {
-    return route(endpoint, (call, request) -> act.on(call, request).map(tenant -> answer(List.of(tenant))))
-        .about(TenantRequest::name).checked(TenantRoutes::fault);
+  private static SpikeRoute<TenantRequest> tenantRoute(Endpoint<TenantRequest, TenantAnswer> endpoint, TenantAction action) {
+    return route(endpoint, (call, request) -> action.apply(call, request).map(tenant -> response(List.of(tenant))))
+        .auditedAs(TenantRequest::name).validatedBy(TenantRoutes::validationError);
   }
 
   private Result<TenantView> create(Call call, TenantRequest request) throws Exception {
@@ -86,11 +86,11 @@ public final class TenantRoutes {
     for (PutPolicyRequest policy : request.policies()) {
       policies.awaitSupport(call, PolicyRoutes.draft(policy).text(request.name()));
     }
-    Result<TenantView> tenant = life.create(call, request.name(), change(request));
+    Result<TenantView> tenant = lifecycle.create(call, request.name(), change(request));
     for (PutPolicyRequest policy : request.policies()) {
-      policies.give(call, request.name(), PolicyRoutes.draft(policy), OptionalLong.empty());
+      policies.putForTenant(call, request.name(), PolicyRoutes.draft(policy), OptionalLong.empty());
     }
-    return request.policies().isEmpty() ? tenant : life.get(call, request.name());
+    return request.policies().isEmpty() ? tenant : lifecycle.get(call, request.name());
   }
 
   private Result<TenantView> update(Call call, TenantRequest request) throws Exception {
@@ -98,14 +98,14 @@ public final class TenantRoutes {
       throw Failure.badRequest("policies can be given only when a tenant is created; its pilot changes them with"
           + " 'spike policy apply'");
     }
-    return life.change(call, request.name(), change(request));
+    return lifecycle.change(call, request.name(), change(request));
   }
 
-  static TenantAnswer answer(List<TenantView> tenants) {
+  static TenantAnswer response(List<TenantView> tenants) {
     return new TenantAnswer(tenants.stream().map(TenantRoutes::details).toList(), null);
   }
 
-  private static @Nullable String fault(TenantRequest request) {
+  private static @Nullable String validationError(TenantRequest request) {
     if (!TenantPath.NAME.matcher(request.name()).matches()) {
       return "name must be 1 to 63 lowercase letters, digits and hyphens, and must not start with a hyphen";
     }
@@ -114,24 +114,24 @@ public final class TenantRoutes {
     if (labels != null && labels.size() > MAX_LABELS) {
       return "labels must have at most " + MAX_LABELS + " entries, not " + labels.size();
     }
-    if (tenantClass != null && tenantClass.length() > LONGEST_TEXT || labels != null && labels.entrySet().stream()
-        .anyMatch(label -> label.getKey().isEmpty() || label.getKey().length() > LONGEST_TEXT
-            || label.getValue().length() > LONGEST_TEXT)) {
-      return "class, label names and label values must be at most " + LONGEST_TEXT
+    if (tenantClass != null && tenantClass.length() > MAX_TEXT_LENGTH || labels != null && labels.entrySet().stream()
+        .anyMatch(label -> label.getKey().isEmpty() || label.getKey().length() > MAX_TEXT_LENGTH
+            || label.getValue().length() > MAX_TEXT_LENGTH)) {
+      return "class, label names and label values must be at most " + MAX_TEXT_LENGTH
           + " characters long, and label names must not be empty";
     }
-    String limits = fault(request.limits());
+    String limits = validationError(request.limits());
     if (limits != null) {
       return limits;
     }
     return request.policies().stream().map(policy -> {
-      String fault = PolicyRoutes.draft(policy).fault();
-      return fault == null ? "" : "policy '" + policy.name() + "': " + fault;
-    }).filter(fault -> !fault.isEmpty()).findFirst().orElse(null);
+      String error = PolicyRoutes.draft(policy).validationError();
+      return error == null ? "" : "policy '" + policy.name() + "': " + error;
+    }).filter(error -> !error.isEmpty()).findFirst().orElse(null);
   }
 
   /** The validation error; null if the limits are valid. */
-  static @Nullable String fault(Map<String, Long> limits) {
+  static @Nullable String validationError(Map<String, Long> limits) {
     for (Map.Entry<String, Long> limit : limits.entrySet()) {
       try {
         if (limit.getValue() < 0) {

@@ -42,10 +42,10 @@ public final class TypedSecretRoutes {
     TypedSecretRoutes routes = new TypedSecretRoutes(secrets);
     return List.of(
         rawRoute(SecretEndpoints.READ_TYPED, routes::read).on(ReadTypedRequest::path)
-            .checked(request -> SecretPaths.fault(request.path())),
-        route(SecretEndpoints.WRITE_TYPED, routes::write).on(WriteTypedRequest::path).checked(TypedSecretRoutes::fault),
+            .validatedBy(request -> SecretPaths.fault(request.path())),
+        route(SecretEndpoints.WRITE_TYPED, routes::write).on(WriteTypedRequest::path).validatedBy(TypedSecretRoutes::validationError),
         route(SecretEndpoints.SEARCH_SECRETS, routes::search).on(ReservedPaths.SECRETS)
-            .about(SearchSecretsRequest::prefix).checked(request -> SecretNameRoutes.limitFault(request.limit())));
+            .auditedAs(SearchSecretsRequest::prefix).validatedBy(request -> SecretNameRoutes.limitFault(request.limit())));
   }
 
   private HttpResponse read(Call call, ReadTypedRequest request) throws Exception {
@@ -59,7 +59,7 @@ public final class TypedSecretRoutes {
     }
   }
 
-  private static @Nullable String fault(WriteTypedRequest request) {
+  private static @Nullable String validationError(WriteTypedRequest request) {
     return request.attributes() == null
         ? "attributes must be a JSON object"
         : Stream.of(SecretPaths.fault(request.path()), AttributeRules.check(request.path(), request.attributes()),
@@ -69,7 +69,7 @@ public final class TypedSecretRoutes {
   }
 
   private Result<WriteTypedResponse> write(Call call, WriteTypedRequest request) throws Exception {
-    byte[] json = request.data() == null ? null : SecretEditRoutes.limited(RawJson.of(request.data()).bytes());
+    byte[] json = request.data() == null ? null : SecretEditRoutes.requireSizeLimit(RawJson.of(request.data()).bytes());
     try {
       return secrets.writeTyped(call, TenantPath.parse(request.path()),
           new TypedWrite(Objects.requireNonNull(request.attributes()), json, request.revision(),

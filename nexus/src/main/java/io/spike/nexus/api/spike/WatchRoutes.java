@@ -39,31 +39,31 @@ public final class WatchRoutes {
     return List.of(SpikeRoute.query(SecretEndpoints.WATCH,
         (request, _) -> new WatchRequest(request.query(PATH).orElse(""), request.query(FROM).orElse(""),
             request.query("include").orElse(""), request.query("since").orElse("")),
-        new WatchRoutes(watches)::watch).on(WatchRoutes::subject).checked(WatchRoutes::fault));
+        new WatchRoutes(watches)::watch).on(WatchRoutes::subject).validatedBy(WatchRoutes::validationError));
   }
 
-  private static String subject(WatchRequest asked) {
-    return asked.path().isEmpty() ? Routes.WATCH : asked.path();
+  private static String subject(WatchRequest request) {
+    return request.path().isEmpty() ? Routes.WATCH : request.path();
   }
 
-  private static @Nullable String fault(WatchRequest asked) {
-    if (asked.path().length() > Limits.MAX_PATH_BYTES) {
+  private static @Nullable String validationError(WatchRequest request) {
+    if (request.path().length() > Limits.MAX_PATH_BYTES) {
       return "path must be at most " + Limits.MAX_PATH_BYTES + " characters long";
     }
     try {
-      from(asked);
+      from(request);
     } catch (IllegalArgumentException _) {
       return "from must be a position such as 1.42";
     }
     try {
-      include(asked);
+      include(request);
     } catch (IllegalArgumentException _) {
       return "include must be metadata, expiry, or both separated by a comma";
     }
     try {
       // Throws for a time that nanoseconds since 1970 cannot hold.
-      boolean hasSince = since(asked).map(time -> Duration.between(Instant.EPOCH, time).toNanos()).isPresent();
-      return hasSince && asked.from().isEmpty() ? "since requires from" : null;
+      boolean hasSince = since(request).map(time -> Duration.between(Instant.EPOCH, time).toNanos()).isPresent();
+      return hasSince && request.from().isEmpty() ? "since requires from" : null;
     } catch (DateTimeParseException | ArithmeticException _) {
       return "since must be a time such as 2026-01-02T03:04:05Z";
     }
@@ -78,12 +78,12 @@ public final class WatchRoutes {
     return query.since().isEmpty() ? Optional.empty() : Optional.of(Instant.parse(query.since()));
   }
 
-  private static Optional<Position> from(WatchRequest asked) {
-    return asked.from().isEmpty() ? Optional.empty() : Optional.of(Position.parse(asked.from()));
+  private static Optional<Position> from(WatchRequest request) {
+    return request.from().isEmpty() ? Optional.empty() : Optional.of(Position.parse(request.from()));
   }
 
-  private HttpResponse watch(Call call, WatchRequest asked) throws Exception {
-    Result<Watch> watch = watches.watch(call, asked.path(), from(asked), include(asked), since(asked));
+  private HttpResponse watch(Call call, WatchRequest request) throws Exception {
+    Result<Watch> watch = watches.watch(call, request.path(), from(request), include(request), since(request));
     return Responses.lines(new Lines<>(watch.value(), WatchCodecs.LINE) {
       @Override
       List<WatchLine> next() throws Exception {

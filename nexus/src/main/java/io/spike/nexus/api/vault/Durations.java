@@ -11,7 +11,7 @@ final class Durations {
   /** Longer than any meaningful duration. */
   private static final Duration MAX = Duration.ofDays(36_500);
   /** The maximum length in characters; parsing a number takes superlinear time. */
-  private static final int LONGEST = 100;
+  private static final int MAX_LENGTH = 100;
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,9}");
   private static final Pattern DAYS = Pattern.compile("([0-9]{1,5})d");
 
@@ -23,12 +23,12 @@ final class Durations {
    * @throws IllegalArgumentException if the text is malformed
    */
   static long parse(String text) {
-    return text.startsWith("-") ? -length(text.substring(1)) : length(text);
+    return text.startsWith("-") ? -parseUnsigned(text.substring(1)) : parseUnsigned(text);
   }
 
-  private static long length(String text) {
-    if (text.length() > LONGEST) {
-      throw new IllegalArgumentException("a duration must be at most " + LONGEST + " characters long");
+  private static long parseUnsigned(String text) {
+    if (text.length() > MAX_LENGTH) {
+      throw new IllegalArgumentException("a duration must be at most " + MAX_LENGTH + " characters long");
     }
     if (text.isEmpty() || text.matches("0+(s|m|h)?")) {
       return 0;

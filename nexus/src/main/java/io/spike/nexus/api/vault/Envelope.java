@@ -18,40 +18,40 @@ final class Envelope {
   /** Writes members into an open JSON object. */
   interface Members extends Consumer<JsonOutput> {}
 
-  static HttpResponse data(Call call, VaultRequest asked, @Nullable LogPosition position, Members data) {
-    return data(200, call, asked, position, data);
+  static HttpResponse data(Call call, VaultRequest request, @Nullable LogPosition position, Members data) {
+    return data(200, call, request, position, data);
   }
 
-  static HttpResponse data(int status, Call call, VaultRequest asked, @Nullable LogPosition position, Members data) {
-    JsonOutput out = begun(call).name("data").beginObject();
+  static HttpResponse data(int status, Call call, VaultRequest request, @Nullable LogPosition position, Members data) {
+    JsonOutput out = begin(call).name("data").beginObject();
     data.accept(out);
-    return finished(status, position, asked.warnings(), out.endObject().name("auth").nullValue());
+    return finish(status, position, request.warnings(), out.endObject().name("auth").nullValue());
   }
 
   /** Puts the data both at the top level and under {@code data}, for routes whose clients look in either place. */
-  static HttpResponse twice(Call call, VaultRequest asked, Members data) {
-    JsonOutput out = begun(call).name("data").beginObject();
+  static HttpResponse dataAndTopLevel(Call call, VaultRequest request, Members data) {
+    JsonOutput out = begin(call).name("data").beginObject();
     data.accept(out);
     data.accept(out.endObject());
-    return finished(200, null, asked.warnings(), out.name("auth").nullValue());
+    return finish(200, null, request.warnings(), out.name("auth").nullValue());
   }
 
   /** The response to a login or renewal. */
-  static HttpResponse auth(Call call, VaultRequest asked, Members auth) {
-    JsonOutput out = begun(call).name("data").nullValue().name("auth").beginObject();
+  static HttpResponse auth(Call call, VaultRequest request, Members auth) {
+    JsonOutput out = begin(call).name("data").nullValue().name("auth").beginObject();
     auth.accept(out);
-    return finished(200, null, asked.warnings(), out.endObject());
+    return finish(200, null, request.warnings(), out.endObject());
   }
 
   /** Only warnings. */
   static HttpResponse warnings(int status, Call call, @Nullable LogPosition position, List<String> warnings) {
-    return finished(status, position, warnings, begun(call).name("data").nullValue().name("auth").nullValue());
+    return finish(status, position, warnings, begin(call).name("data").nullValue().name("auth").nullValue());
   }
 
   /** A success without data: 204, or 200 if there are warnings. */
-  static HttpResponse done(Call call, VaultRequest asked, @Nullable LogPosition position) {
-    List<String> warnings = asked.warnings();
-    return warnings.isEmpty() ? nothing(position) : warnings(200, call, position, warnings);
+  static HttpResponse done(Call call, VaultRequest request, @Nullable LogPosition position) {
+    List<String> warnings = request.warnings();
+    return warnings.isEmpty() ? noContent(position) : warnings(200, call, position, warnings);
   }
 
   /** A JSON object without the envelope. */
@@ -62,16 +62,16 @@ final class Envelope {
   }
 
   /** A success without data, for requests that cannot have ignored parameters. */
-  static HttpResponse nothing(@Nullable LogPosition position) {
+  static HttpResponse noContent(@Nullable LogPosition position) {
     return new HttpResponse(204, "", new byte[0], position);
   }
 
-  private static JsonOutput begun(Call call) {
+  private static JsonOutput begin(Call call) {
     return new JsonOutput().beginObject().name("request_id").string(call.requestId()).name("lease_id").string("")
         .name("renewable").bool(false).name("lease_duration").number(0);
   }
 
-  private static HttpResponse finished(int status, @Nullable LogPosition position, List<String> warnings,
+  private static HttpResponse finish(int status, @Nullable LogPosition position, List<String> warnings,
       JsonOutput out) {
     out.name("wrap_info").nullValue().name("warnings");
     if (warnings.isEmpty()) {

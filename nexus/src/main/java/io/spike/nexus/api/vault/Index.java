@@ -23,36 +23,36 @@ record Index(NodeState node) {
   /** Reads something and renders it. */
   @FunctionalInterface
   interface Read {
-    HttpResponse of(Call call, VaultRequest asked) throws Exception;
+    HttpResponse handle(Call call, VaultRequest request) throws Exception;
   }
 
   /** Wraps a read so that it fails if the client has seen a later position than this node's. */
-  Route.Handler<VaultRequest> reached(Read read) {
-    return (call, asked) -> {
-      HttpResponse answer;
+  Route.Handler<VaultRequest> requireReached(Read read) {
+    return (call, request) -> {
+      HttpResponse response;
       try {
-        answer = read.of(call, asked);
+        response = read.handle(call, request);
       } catch (Failure e) {
-        throw e.code() == ErrorCode.API_NOT_FOUND && isBeyond(asked) ? VaultFailures.NO_INDEX : e;
+        throw e.code() == ErrorCode.API_NOT_FOUND && isAheadOfNode(request) ? VaultFailures.NO_INDEX : e;
       }
-      if (isBeyond(asked)) {
-        Crypto.wipe(answer.body());
+      if (isAheadOfNode(request)) {
+        Crypto.wipe(response.body());
         throw VaultFailures.NO_INDEX;
       }
-      return answer;
+      return response;
     };
   }
 
-  private boolean isBeyond(VaultRequest asked) {
-    LogPosition here = node.state().position();
-    return sent(asked).filter(seen -> seen.epoch() != here.clusterEpoch() || seen.sequence() > here.sequence())
+  private boolean isAheadOfNode(VaultRequest request) {
+    LogPosition current = node.state().position();
+    return requestedPosition(request).filter(seen -> seen.epoch() != current.clusterEpoch() || seen.sequence() > current.sequence())
         .isPresent();
   }
 
   /** A client migrated from Vault may still send Vault's index, which is ignored. */
-  private static Optional<Position> sent(VaultRequest asked) {
+  private static Optional<Position> requestedPosition(VaultRequest request) {
     try {
-      return asked.in().header(HEADER).map(Position::parse);
+      return request.http().header(HEADER).map(Position::parse);
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }

@@ -20,18 +20,18 @@ final class InvalidPaths {
   }
 
   static Route<?> route(HttpRequest request, String path) {
-    String word = switch (request.method()) {
+    String verb = switch (request.method()) {
       case "POST", "PUT" -> "put";
       case "PATCH" -> "patch";
       case "DELETE" -> "delete";
       case "LIST" -> "list";
       default -> request.query("list").isPresent() ? "list" : "get";
     };
-    String warning = isRoot(path) && !word.equals("list")
+    String warning = isRoot(path) && !verb.equals("list")
         ? "Non-listing operations on the root of a K/V v2 mount are not supported."
         : "Invalid path for a versioned K/V secrets engine. See the API docs for the appropriate API endpoints to use. "
-            + "If using the Vault CLI, use 'vault kv " + word + "' for this operation.";
-    return VaultRequest.anybody(Operation.OFFER_READ,
+            + "If using the Vault CLI, use 'vault kv " + verb + "' for this operation.";
+    return VaultRequest.openRoute(Operation.CAPABILITIES_READ,
         (call, _) -> Envelope.warnings(404, call, null, List.of(warning)));
   }
 }

@@ -80,12 +80,12 @@ final class IssuerLoginRoute {
 
   private Login authenticate(VaultRequest request) throws Exception {
     boolean isJwtPath = request.path().equals(JWT);
-    if (isJwtPath && svids.isEnabled() && request.text(JWT).filter(JwtSvids::looksLikeOne).isPresent()) {
+    if (isJwtPath && svids.isEnabled() && request.text(JWT).filter(JwtSvids::isJwtSvid).isPresent()) {
       return new Login(request, svids.verify(jwt(request)), null);
     }
     Optional<TrustedIssuer> issuer = logins.issuer(request.namespace(), request.path());
     if (issuer.isPresent()) {
-      Logins.Verified verified = logins.verify(request.in(), issuer.get(), request.text("role").orElse(""),
+      Logins.Verified verified = logins.verify(request.http(), issuer.get(), request.text("role").orElse(""),
           jwt(request));
       return new Login(request, verified.credential(), verified);
     }
@@ -111,10 +111,10 @@ final class IssuerLoginRoute {
   private static HttpResponse failed(Failure failure) {
     String message = String.valueOf(failure.message());
     if (failure == Logins.UNKNOWN_ISSUER) {
-      return VaultFailures.errors(403, VaultFailures.several("permission denied", UnsupportedRoutes.LOGIN_HELP));
+      return VaultFailures.errors(403, VaultFailures.multiError("permission denied", UnsupportedRoutes.LOGIN_HELP));
     }
     return failure.code() == ErrorCode.ACCESS_UNAUTHORIZED && message.startsWith(Logins.REJECTED)
-        ? VaultFailures.errors(403, VaultFailures.several("permission denied", message))
+        ? VaultFailures.errors(403, VaultFailures.multiError("permission denied", message))
         : VaultFailures.render(failure);
   }
 }

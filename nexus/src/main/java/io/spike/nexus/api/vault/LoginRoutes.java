@@ -49,19 +49,19 @@ final class LoginRoutes {
     LoginRoutes routes = new LoginRoutes(tokens, svids);
     Route<?> byCertificate = new Route<>(Operation.LOGIN, routes::read, login -> login.credential().id().toString(),
         routes::login);
-    Route<?> lookup = VaultRequest.anybody(Operation.OFFER_READ,
-        (call, asked) -> routes.lookup(call, asked, named(asked).or(() -> own(asked))));
-    Route<?> lookupSelf = VaultRequest.anybody(Operation.OFFER_READ,
-        (call, asked) -> routes.lookup(call, asked, own(asked)));
-    Route<?> renew = VaultRequest.anybody(Operation.TOKEN_CHANGE,
-        (call, asked) -> routes.renew(call, asked, required(asked)));
-    Route<?> renewSelf = VaultRequest.anybody(Operation.TOKEN_CHANGE, (call, asked) -> routes.renew(call, asked,
-        own(asked).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
-    Route<?> revoke = VaultRequest.anybody(Operation.TOKEN_CHANGE,
-        (call, asked) -> routes.revoke(call, asked, Optional.of(required(asked))));
-    Route<?> revokeSelf = VaultRequest.anybody(Operation.TOKEN_CHANGE,
-        (call, asked) -> routes.revoke(call, asked, own(asked)));
-    Route<?> create = VaultRequest.anybody(Operation.LOGIN, routes::create);
+    Route<?> lookup = VaultRequest.openRoute(Operation.CAPABILITIES_READ,
+        (call, request) -> routes.lookup(call, request, tokenInBody(request).or(() -> ownToken(request))));
+    Route<?> lookupSelf = VaultRequest.openRoute(Operation.CAPABILITIES_READ,
+        (call, request) -> routes.lookup(call, request, ownToken(request)));
+    Route<?> renew = VaultRequest.openRoute(Operation.TOKEN_CHANGE,
+        (call, request) -> routes.renew(call, request, requiredToken(request)));
+    Route<?> renewSelf = VaultRequest.openRoute(Operation.TOKEN_CHANGE, (call, request) -> routes.renew(call, request,
+        ownToken(request).orElseThrow(() -> Failure.badRequest("lease is not renewable"))));
+    Route<?> revoke = VaultRequest.openRoute(Operation.TOKEN_CHANGE,
+        (call, request) -> routes.revoke(call, request, Optional.of(requiredToken(request))));
+    Route<?> revokeSelf = VaultRequest.openRoute(Operation.TOKEN_CHANGE,
+        (call, request) -> routes.revoke(call, request, ownToken(request)));
+    Route<?> create = VaultRequest.openRoute(Operation.LOGIN, routes::create);
     return Map.ofEntries(
         Map.entry("auth/cert/login", Map.of("POST", byCertificate)),
         Map.entry("auth/spiffe/login", Map.of("POST", byCertificate)),
@@ -103,9 +103,9 @@ final class LoginRoutes {
         tokens.issue(login.credential(), TokenParameters.ofLogin(login.request()), Token.UNLIMITED));
   }
 
-  static HttpResponse auth(Call call, VaultRequest asked, Tokens.Issued issued) {
+  static HttpResponse auth(Call call, VaultRequest request, Tokens.Issued issued) {
     Token token = issued.token();
-    return Envelope.auth(call, asked, out -> {
+    return Envelope.auth(call, request, out -> {
       out.name("client_token").string(issued.text()).name("accessor").string("");
       policies(out, "policies");
       policies(out, "token_policies");
@@ -128,44 +128,44 @@ final class LoginRoutes {
     return token.type() == Token.Type.BATCH ? "batch" : "service";
   }
 
-  private static Optional<String> named(VaultRequest asked) {
-    return asked.text("token");
+  private static Optional<String> tokenInBody(VaultRequest request) {
+    return request.text("token");
   }
 
-  private static String required(VaultRequest asked) throws Failure {
-    return named(asked).orElseThrow(() -> Failure.badRequest("missing token ID"));
+  private static String requiredToken(VaultRequest request) throws Failure {
+    return tokenInBody(request).orElseThrow(() -> Failure.badRequest("missing token ID"));
   }
 
   /** The token that authenticates the request; empty if the caller needs none. */
-  private static Optional<String> own(VaultRequest asked) {
-    return AuthenticatorChain.bearer(asked.in()).filter(Tokens::isOne);
+  private static Optional<String> ownToken(VaultRequest request) {
+    return AuthenticatorChain.bearer(request.http()).filter(Tokens::isToken);
   }
 
   /** An invalid token may be the caller's own, just revoked through another node. */
-  private void denyIfOwn(Call call, VaultRequest asked, String text)
+  private void denyIfOwn(Call call, VaultRequest request, String text)
       throws DeniedException, TenantClosedException {
-    if (own(asked).filter(text::equals).isPresent()) {
-      throw call.permissions().invalidToken(tokens.whyInvalid(text));
+    if (ownToken(request).filter(text::equals).isPresent()) {
+      throw call.permissions().invalidToken(tokens.invalidReason(text));
     }
   }
 
-  private HttpResponse lookup(Call call, VaultRequest asked, Optional<String> text) throws Exception {
+  private HttpResponse lookup(Call call, VaultRequest request, Optional<String> text) throws Exception {
     if (text.isEmpty()) {
       // A client certificate acts as a login that never needs renewal.
-      return Envelope.data(call, asked, null,
-          out -> lookedUp(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
+      return Envelope.data(call, request, null,
+          out -> writeLookup(out, "", call.principal().toString(), "batch", 3600, 3600, "", false)
               .name("path").string(path(null))
               .name("explicit_max_ttl").number(0));
     }
     Optional<Token> found = tokens.find(text.get());
     if (found.isEmpty()) {
-      denyIfOwn(call, asked, text.get());
-      return VaultFailures.told(403, "access_unauthorized", "bad token");
+      denyIfOwn(call, request, text.get());
+      return VaultFailures.error(403, "access_unauthorized", "bad token");
     }
     Token token = found.get();
     long creationTtl = seconds(tokens.creationTtl(text.get()));
-    return Envelope.data(call, asked, null, out -> {
-      lookedUp(out, text.get(), token.id().toString(), type(token), seconds(token.until() - now()), creationTtl,
+    return Envelope.data(call, request, null, out -> {
+      writeLookup(out, text.get(), token.id().toString(), type(token), seconds(token.until() - now()), creationTtl,
           SecretRoutes.time(token.until()), token.renewable());
       out.name("path").string(path(token.login()));
       out.name("explicit_max_ttl")
@@ -182,11 +182,11 @@ final class LoginRoutes {
     return "auth/" + (login == null ? "cert" : login.issuer()) + "/login";
   }
 
-  private static JsonOutput lookedUp(JsonOutput out, String id, String who, String type, long left, long life,
+  private static JsonOutput writeLookup(JsonOutput out, String id, String spiffeId, String type, long ttl, long creationTtl,
       String until, boolean renewable) {
     out.name("id").string(id).name("accessor").string("");
     policies(out, "policies");
-    out.name("ttl").number(left).name("creation_ttl").number(life).name("expire_time");
+    out.name("ttl").number(ttl).name("creation_ttl").number(creationTtl).name("expire_time");
     if (until.isEmpty()) {
       out.nullValue();
     } else {
@@ -194,45 +194,45 @@ final class LoginRoutes {
     }
     return out.name("type").string(type).name("renewable").bool(renewable).name("num_uses").number(0)
         .name("orphan").bool(true).name("meta").beginObject().name("spiffe_id")
-        .string(who).endObject().name("display_name").string(who).name("entity_id").string("");
+        .string(spiffeId).endObject().name("display_name").string(spiffeId).name("entity_id").string("");
   }
 
-  private HttpResponse renew(Call call, VaultRequest asked, String text) throws Exception {
-    long increment = TokenParameters.duration(asked, "increment");
+  private HttpResponse renew(Call call, VaultRequest request, String text) throws Exception {
+    long increment = TokenParameters.duration(request, "increment");
     long before = now();
     Optional<Token> renewed = tokens.renew(call, text, increment);
     if (renewed.isEmpty()) {
-      denyIfOwn(call, asked, text);
+      denyIfOwn(call, request, text);
       throw Failure.badRequest("token not found");
     }
     Token token = renewed.get();
     boolean periodic = token.type() == Token.Type.PERIODIC;
     long creationTtl = tokens.creationTtl(text);
     if (periodic && increment != 0 && increment != creationTtl) {
-      asked.warn("increment is ignored: a periodic token is renewed for its period");
+      request.warn("increment is ignored: a periodic token is renewed for its period");
     }
-    TokenParameters.warnIfCapped(asked, "TTL", periodic || increment == 0 ? creationTtl : increment,
-        Math.min(token.until() - before, tokens.length(0)));
-    return auth(call, asked, new Tokens.Issued(text, token));
+    TokenParameters.warnIfCapped(request, "TTL", periodic || increment == 0 ? creationTtl : increment,
+        Math.min(token.until() - before, tokens.grantedTtl(0)));
+    return auth(call, request, new Tokens.Issued(text, token));
   }
 
-  private HttpResponse revoke(Call call, VaultRequest asked, Optional<String> text) throws Exception {
+  private HttpResponse revoke(Call call, VaultRequest request, Optional<String> text) throws Exception {
     if (text.isPresent()) {
       tokens.revoke(call, text.get());
     }
-    return Envelope.done(call, asked, null);
+    return Envelope.done(call, request, null);
   }
 
   /** Creates another token for the same identity, with the same limits. */
-  private HttpResponse create(Call call, VaultRequest asked) throws Exception {
-    Tokens.Lifetime wanted = TokenParameters.ofCreate(asked, tokens);
+  private HttpResponse create(Call call, VaultRequest request) throws Exception {
+    Tokens.Lifetime requested = TokenParameters.ofCreate(request, tokens);
     Credential caller = call.principal().credential();
-    Optional<String> parent = own(asked).filter(_ -> caller.method() == Credential.Method.TOKEN);
-    Optional<Tokens.Issued> issued = tokens.create(caller, parent, wanted);
+    Optional<String> parent = ownToken(request).filter(_ -> caller.method() == Credential.Method.TOKEN);
+    Optional<Tokens.Issued> issued = tokens.create(caller, parent, requested);
     if (issued.isEmpty()) {
-      throw call.permissions().invalidToken(tokens.whyInvalid(parent.orElseThrow()));
+      throw call.permissions().invalidToken(tokens.invalidReason(parent.orElseThrow()));
     }
-    TokenParameters.warnIfShorter(asked, wanted, issued.get().token());
-    return auth(call, asked, issued.get());
+    TokenParameters.warnIfShorter(request, requested, issued.get().token());
+    return auth(call, request, issued.get());
   }
 }

@@ -41,34 +41,34 @@ final class MetadataRoutes {
 
   static Map<String, Map<String, Route<?>>> of(SecretService secrets, Index index) {
     MetadataRoutes routes = new MetadataRoutes(secrets);
-    Route<?> list = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::full,
-        index.reached((call, asked) -> routes.list(call, asked, false)));
-    Route<?> scan = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::full,
-        index.reached((call, asked) -> routes.list(call, asked, true)));
+    Route<?> list = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::fullPath,
+        index.requireReached((call, request) -> routes.list(call, request, false)));
+    Route<?> scan = new Route<>(Operation.SECRET_NAMES, VaultRequest::read, VaultRequest::fullPath,
+        index.requireReached((call, request) -> routes.list(call, request, true)));
     return Map.of(
         "metadata/{path...}", Map.of(
-            "GET", VaultRequest.secret(Operation.SECRET_METADATA, index.reached(routes::read)),
-            "POST", VaultRequest.secret(Operation.SECRET_TERMS, routes::write),
-            "PATCH", VaultRequest.secret(Operation.SECRET_TERMS, routes::patch),
+            "GET", VaultRequest.secret(Operation.SECRET_METADATA, index.requireReached(routes::read)),
+            "POST", VaultRequest.secret(Operation.SECRET_METADATA_UPDATE, routes::write),
+            "PATCH", VaultRequest.secret(Operation.SECRET_METADATA_UPDATE, routes::patch),
             "DELETE", VaultRequest.secret(Operation.SECRET_DESTROY,
-                (call, asked) -> Envelope.done(call, asked, secrets.remove(call, asked.place()))),
+                (call, request) -> Envelope.done(call, request, secrets.remove(call, request.secretPath()))),
             "LIST", list,
             "SCAN", scan),
         "metadata", Map.of("LIST", list, "SCAN", scan),
         "metadata/", Map.of("LIST", list, "SCAN", scan),
         "config", Map.of(
-            "GET", VaultRequest.anybody(Operation.OFFER_READ, index.reached(routes::readConfig)),
-            "POST", VaultRequest.tenant(Operation.TENANT_TERMS, routes::writeConfig)));
+            "GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, index.requireReached(routes::readConfig)),
+            "POST", VaultRequest.tenant(Operation.TENANT_DEFAULTS_UPDATE, routes::writeConfig)));
   }
 
-  private HttpResponse read(Call call, VaultRequest asked) throws Exception {
-    Result<SecretDescription> found = secrets.describe(call, asked.place(), VersionSelection.NEWEST, 0);
+  private HttpResponse read(Call call, VaultRequest request) throws Exception {
+    Result<SecretDescription> found = secrets.describe(call, request.secretPath(), VersionSelection.NEWEST, 0);
     SecretState secret = found.value().secret();
     long newest = secret.head(VersionSelection.NEWEST);
     MetadataFields own = secret.metadata();
     List<SecretState.Version> versions = secret.versions(VersionSelection.NEWEST);
     long first = versions.isEmpty() ? 0 : versions.getFirst().number();
-    return Envelope.data(call, asked, found.position(), out -> {
+    return Envelope.data(call, request, found.position(), out -> {
       out.name("cas_required").bool(own.casRequired()).name("created_time")
           .string(SecretRoutes.time(newest == 0 ? own.created() : secret.created()))
           .name("current_version").number(newest).name("custom_metadata");
@@ -88,61 +88,61 @@ final class MetadataRoutes {
     });
   }
 
-  private HttpResponse write(Call call, VaultRequest asked) throws Exception {
-    MetadataUpdate change = change(asked, false);
-    if (asked.unreadFields().size() == asked.fields().size()) {
-      return Envelope.done(call, asked, null);
+  private HttpResponse write(Call call, VaultRequest request) throws Exception {
+    MetadataUpdate change = change(request, false);
+    if (request.unreadFields().size() == request.fields().size()) {
+      return Envelope.done(call, request, null);
     }
-    return changed(call, asked, change);
+    return update(call, request, change);
   }
 
-  private HttpResponse patch(Call call, VaultRequest asked) throws Exception {
-    Optional<HttpResponse> refusal = SecretRoutes.unlessMergePatch(asked);
+  private HttpResponse patch(Call call, VaultRequest request) throws Exception {
+    Optional<HttpResponse> refusal = SecretRoutes.requireMergePatch(request);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    MetadataUpdate change = change(asked, true);
-    secrets.describe(call, asked.place(), VersionSelection.NEWEST, 0);
-    return changed(call, asked, change);
+    MetadataUpdate change = change(request, true);
+    secrets.describe(call, request.secretPath(), VersionSelection.NEWEST, 0);
+    return update(call, request, change);
   }
 
   /** Warns a caller who disables check-and-set if the mount still requires it. */
-  private HttpResponse changed(Call call, VaultRequest asked, MetadataUpdate change) throws Exception {
-    boolean mandated = !asked.truth("cas_required").orElse(true)
-        && secrets.defaults(call, asked.namespace()).value().casRequired();
+  private HttpResponse update(Call call, VaultRequest request, MetadataUpdate change) throws Exception {
+    boolean mandated = !request.booleanField("cas_required").orElse(true)
+        && secrets.defaults(call, request.namespace()).value().casRequired();
     if (mandated) {
-      asked.warn(MANDATED);
+      request.warn(MANDATED);
     }
-    MetadataRules.credentialWarning(change.of(MetadataFields.NONE).customMetadata().keySet()).ifPresent(asked::warn);
-    return Envelope.done(call, asked, secrets.updateMetadata(call, asked.place(), VersionSelection.NEWEST, change, arguments(asked)));
+    MetadataRules.credentialWarning(change.of(MetadataFields.NONE).customMetadata().keySet()).ifPresent(request::warn);
+    return Envelope.done(call, request, secrets.updateMetadata(call, request.secretPath(), VersionSelection.NEWEST, change, arguments(request)));
   }
 
   private static RequestDigest arguments(VaultRequest request) {
-    RequestDigest digest = new RequestDigest().addText(request.in().method());
+    RequestDigest digest = new RequestDigest().addText(request.http().method());
     request.fields().forEach((name, value) -> digest.addText(name).add(value.bytes()));
     return digest;
   }
 
   /** Converts the request's fields to a metadata change. In a patch, null resets a field to its default. */
-  private static MetadataUpdate change(VaultRequest asked, boolean patch) throws Failure {
-    requireNoVersions(asked);
-    OptionalLong most = versions(asked, patch);
-    Optional<Boolean> cas = patch && isNull(asked, "cas_required") ? Optional.of(false) : asked.truth("cas_required");
-    OptionalLong length = patch && isNull(asked, "delete_version_after")
+  private static MetadataUpdate change(VaultRequest request, boolean patch) throws Failure {
+    rejectMetadataCas(request);
+    OptionalLong maxVersions = versions(request, patch);
+    Optional<Boolean> cas = patch && isNull(request, "cas_required") ? Optional.of(false) : request.booleanField("cas_required");
+    OptionalLong lifetime = patch && isNull(request, "delete_version_after")
         ? OptionalLong.of(0)
-        : asked.duration("delete_version_after");
-    if (length.orElse(0) < 0) {
+        : request.duration("delete_version_after");
+    if (lifetime.orElse(0) < 0) {
       throw VaultRequest.invalid("delete_version_after", "must not be negative");
     }
-    RawJson labels = asked.fieldOrNull("custom_metadata").orElse(null);
+    RawJson labels = request.fieldOrNull("custom_metadata").orElse(null);
     if (labels != null && !labels.isNull() && !labels.isObject()) {
       throw VaultRequest.invalid("custom_metadata", "expected an object with string values");
     }
     long now = System.currentTimeMillis() * 1_000_000;
     return old -> {
-      MetadataFields next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
+      MetadataFields next = maxVersions.isPresent() ? old.withMaxVersions((int) maxVersions.getAsLong()) : old;
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
-      next = length.isPresent() ? next.withLifetime(now, length.getAsLong()) : next;
+      next = lifetime.isPresent() ? next.withLifetime(now, lifetime.getAsLong()) : next;
       return labels == null ? next : next.withCustomMetadata(customMetadata(old.customMetadata(), labels, patch));
     };
   }
@@ -168,72 +168,72 @@ final class MetadataRoutes {
   }
 
   /** Rejects check-and-set on the metadata version, so that the caller does not assume it was checked. */
-  private static void requireNoVersions(VaultRequest asked) throws Failure {
-    if (asked.field("metadata_cas").isPresent() || asked.truth("metadata_cas_required").orElse(false)) {
+  private static void rejectMetadataCas(VaultRequest request) throws Failure {
+    if (request.field("metadata_cas").isPresent() || request.booleanField("metadata_cas_required").orElse(false)) {
       throw Failure.badRequest("metadata versioning is not supported: omit metadata_cas and metadata_cas_required");
     }
   }
 
-  private static boolean isNull(VaultRequest asked, String name) {
-    return asked.fieldOrNull(name).filter(RawJson::isNull).isPresent();
+  private static boolean isNull(VaultRequest request, String name) {
+    return request.fieldOrNull(name).filter(RawJson::isNull).isPresent();
   }
 
-  private static OptionalLong versions(VaultRequest asked, boolean patch) throws Failure {
-    OptionalLong most = patch && isNull(asked, "max_versions")
+  private static OptionalLong versions(VaultRequest request, boolean patch) throws Failure {
+    OptionalLong maxVersions = patch && isNull(request, "max_versions")
         ? OptionalLong.of(0)
-        : asked.number("max_versions");
-    if (most.orElse(0) < 0 || most.orElse(0) > SecretCommand.MAX_VERSIONS_KEPT) {
+        : request.number("max_versions");
+    if (maxVersions.orElse(0) < 0 || maxVersions.orElse(0) > SecretCommand.MAX_VERSIONS_KEPT) {
       throw VaultRequest.invalid("max_versions", "must be 0 to " + SecretCommand.MAX_VERSIONS_KEPT);
     }
-    return most;
+    return maxVersions;
   }
 
-  private HttpResponse readConfig(Call call, VaultRequest asked) throws Exception {
-    Result<MetadataFields> found = secrets.defaults(call, asked.namespace());
+  private HttpResponse readConfig(Call call, VaultRequest request) throws Exception {
+    Result<MetadataFields> found = secrets.defaults(call, request.namespace());
     MetadataFields all = found.value();
-    return Envelope.data(call, asked, found.position(),
+    return Envelope.data(call, request, found.position(),
         out -> out.name("cas_required").bool(all.casRequired()).name("delete_version_after")
             .string(all.lifetime(Long.MAX_VALUE) < 0 ? "-1s" : Durations.format(all.lifetime(Long.MAX_VALUE)))
             .name("max_versions").number(all.maxVersions()));
   }
 
-  private HttpResponse writeConfig(Call call, VaultRequest asked) throws Exception {
+  private HttpResponse writeConfig(Call call, VaultRequest request) throws Exception {
     // The path is the folder of a mount alias.
-    if (!asked.path().isEmpty()) {
+    if (!request.path().isEmpty()) {
       throw Failure
           .badRequest("this mount is an alias for a folder and has no settings of its own: write secret/config "
               + "to change them for the whole namespace, or set them in each secret's metadata");
     }
-    requireNoVersions(asked);
-    OptionalLong most = versions(asked, false);
-    Optional<Boolean> cas = asked.truth("cas_required");
-    OptionalLong length = asked.duration("delete_version_after");
-    if (most.isEmpty() && cas.isEmpty() && length.isEmpty()) {
-      return Envelope.done(call, asked, null);
+    rejectMetadataCas(request);
+    OptionalLong maxVersions = versions(request, false);
+    Optional<Boolean> cas = request.booleanField("cas_required");
+    OptionalLong lifetime = request.duration("delete_version_after");
+    if (maxVersions.isEmpty() && cas.isEmpty() && lifetime.isEmpty()) {
+      return Envelope.done(call, request, null);
     }
     long now = System.currentTimeMillis() * 1_000_000;
-    return Envelope.done(call, asked, secrets.updateDefaults(call, asked.namespace(), old -> {
-      MetadataFields next = most.isPresent() ? old.withMaxVersions((int) most.getAsLong()) : old;
+    return Envelope.done(call, request, secrets.updateDefaults(call, request.namespace(), old -> {
+      MetadataFields next = maxVersions.isPresent() ? old.withMaxVersions((int) maxVersions.getAsLong()) : old;
       next = cas.isPresent() ? next.withCasRequired(cas.get()) : next;
-      return length.isPresent() ? next.withLifetime(now, Math.max(length.getAsLong(), NEVER)) : next;
-    }, arguments(asked)));
+      return lifetime.isPresent() ? next.withLifetime(now, Math.max(lifetime.getAsLong(), NEVER)) : next;
+    }, arguments(request)));
   }
 
-  private HttpResponse list(Call call, VaultRequest asked, boolean deep) throws Exception {
-    String below = asked.path().isEmpty() || asked.path().endsWith("/") ? asked.path() : asked.path() + "/";
-    Result<SecretNames.Folder> found = secrets.names().folder(call, asked.namespace(), below, deep,
-        asked.queryText("after"), Math.clamp(asked.query("limit"), 0, Integer.MAX_VALUE));
+  private HttpResponse list(Call call, VaultRequest request, boolean deep) throws Exception {
+    String below = request.path().isEmpty() || request.path().endsWith("/") ? request.path() : request.path() + "/";
+    Result<SecretNames.Folder> found = secrets.names().folder(call, request.namespace(), below, deep,
+        request.queryText("after"), Math.clamp(request.query("limit"), 0, Integer.MAX_VALUE));
     SecretNames.Folder listing = found.value();
     if (listing.omitted()) {
-      asked.warn(OMITTED);
+      request.warn(OMITTED);
     }
     if (listing.names().isEmpty()) {
       if (listing.omitted()) {
-        return Envelope.warnings(404, call, found.position(), asked.warnings());
+        return Envelope.warnings(404, call, found.position(), request.warnings());
       }
       throw Failure.notFound("no secrets found under this path");
     }
-    return Envelope.data(call, asked, found.position(), out -> keys(out, listing.names()));
+    return Envelope.data(call, request, found.position(), out -> keys(out, listing.names()));
   }
 
   static void keys(JsonOutput out, List<String> keys) {

@@ -33,17 +33,17 @@ final class MountRoutes {
 
   static Map<String, Map<String, Route<?>>> of(MountResolver aliases) {
     MountRoutes routes = new MountRoutes(aliases);
-    Route<?> mounts = VaultRequest.anybody(Operation.OFFER_READ,
-        (call, request) -> Envelope.twice(call, request, routes.all(call, request)));
+    Route<?> mounts = VaultRequest.openRoute(Operation.CAPABILITIES_READ,
+        (call, request) -> Envelope.dataAndTopLevel(call, request, routes.all(call, request)));
     return Map.of(
         "sys/internal/ui/mounts/{path...}",
-        Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, routes::preflight)),
-        "sys/internal/ui/mounts", Map.of("GET", VaultRequest.anybody(Operation.OFFER_READ, routes::listForUi)),
+        Map.of("GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::preflight)),
+        "sys/internal/ui/mounts", Map.of("GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::listForUi)),
         "sys/mounts", Map.of("GET", mounts),
         "sys/mounts/{path...}", Map.of(
-            "GET", VaultRequest.anybody(Operation.OFFER_READ, routes::read),
-            "POST", VaultRequest.anybody(Operation.OFFER_READ, routes::create),
-            "DELETE", VaultRequest.anybody(Operation.OFFER_READ, routes::disable)));
+            "GET", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::read),
+            "POST", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::create),
+            "DELETE", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::disable)));
   }
 
   private Envelope.Members all(Call call, VaultRequest request) throws Exception {
@@ -71,7 +71,7 @@ final class MountRoutes {
   /** For a path that starts with its namespace, the mount with that prefix: the CLI inserts {@code data/} after it. */
   private Optional<String> containingInNamespace(Call call, VaultRequest request) throws Exception {
     String[] parts = (request.path() + "/").split("/", 2);
-    if (!VaultKvApi.namespace(request.in()).isEmpty() || !TenantPath.NAME.matcher(parts[0]).matches()
+    if (!VaultKvApi.namespace(request.http()).isEmpty() || !TenantPath.NAME.matcher(parts[0]).matches()
         || !(request.namespace().isEmpty() || request.namespace().equals(parts[0]))) {
       return Optional.empty();
     }
@@ -86,7 +86,7 @@ final class MountRoutes {
     Optional<String> found = containing(call, request);
     return (found.isPresent() ? found : containingInNamespace(call, request))
         .map(mount -> Envelope.data(call, request, null, out -> members(out.name("path").string(mount), mount)))
-        .orElseGet(() -> VaultFailures.told(403, "access_unauthorized",
+        .orElseGet(() -> VaultFailures.error(403, "access_unauthorized",
             "preflight capability check returned 403, please ensure client's policies grant access to path \""
                 + request.path() + "/\""));
   }
@@ -94,10 +94,10 @@ final class MountRoutes {
   private HttpResponse read(Call call, VaultRequest request) throws Exception {
     Optional<String> mount = containing(call, request);
     if (mount.isPresent() && isMount(request, mount.get())) {
-      return Envelope.twice(call, request, out -> members(out, mount.get()));
+      return Envelope.dataAndTopLevel(call, request, out -> members(out, mount.get()));
     }
     return mount.isPresent() && isTune(request, mount.get())
-        ? Envelope.twice(call, request,
+        ? Envelope.dataAndTopLevel(call, request,
             out -> out.name("default_lease_ttl").number(LEASE).name("max_lease_ttl").number(LEASE)
                 .name("force_no_cache").bool(false).name("description").string("").name("options").beginObject()
                 .name("version").string("2").endObject())
@@ -114,7 +114,7 @@ final class MountRoutes {
       return badRequest("path is already in use at " + mount.get());
     }
     return isVersionTwo(request)
-        ? Envelope.nothing(null)
+        ? Envelope.noContent(null)
         : badRequest(mount.get() + " cannot be tuned: write its settings to secret/config");
   }
 
@@ -123,19 +123,19 @@ final class MountRoutes {
         .map(mount -> badRequest(mount.equals(MOUNT)
             ? "secret/ is the only secrets engine and cannot be disabled"
             : mount + " is a mount alias: delete it with 'spike mount delete'"))
-        .orElseGet(() -> Envelope.nothing(null));
+        .orElseGet(() -> Envelope.noContent(null));
   }
 
   private static HttpResponse badRequest(String message) {
-    return VaultFailures.told(400, "api_bad_request", message);
+    return VaultFailures.error(400, "api_bad_request", message);
   }
 
   /** Whether the request only selects version 2, as the commands that enable it do. They also send empty fields. */
-  private static boolean isVersionTwo(VaultRequest asked) {
-    RawJson options = asked.field("options").orElse(RawJson.NULL);
+  private static boolean isVersionTwo(VaultRequest request) {
+    RawJson options = request.field("options").orElse(RawJson.NULL);
     return options.isObject() && options.members().size() == 1
         && options.members().getOrDefault("version", RawJson.NULL).text().equals("2")
-        && asked.fields().entrySet().stream()
+        && request.fields().entrySet().stream()
             .allMatch(field -> field.getKey().equals("options") || EMPTY.contains(field.getValue().text()));
   }
 

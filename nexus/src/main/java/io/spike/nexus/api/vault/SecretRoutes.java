@@ -48,50 +48,50 @@ final class SecretRoutes {
     Route<?> write = VaultRequest.secret(Operation.SECRET_PUT, routes::write);
     return Map.of(
         "data/{path...}", Map.of(
-            "GET", VaultRequest.secret(Operation.SECRET_GET, index.reached(routes::read)),
+            "GET", VaultRequest.secret(Operation.SECRET_GET, index.requireReached(routes::read)),
             "POST", write,
             "PATCH", VaultRequest.secret(Operation.SECRET_PUT, routes::patch),
             "DELETE", VaultRequest.secret(Operation.SECRET_DELETE,
-                (call, asked) -> routes.change(call, asked, Action.DELETE, List.of()))),
+                (call, request) -> routes.change(call, request, Action.DELETE, List.of()))),
         "subkeys/{path...}",
-        Map.of("GET", VaultRequest.secret(Operation.SECRET_SUBKEYS, index.reached(routes::subkeys))),
-        "delete/{path...}", Map.of("POST", routes.numbered(Operation.SECRET_DELETE, Action.DELETE)),
-        "undelete/{path...}", Map.of("POST", routes.numbered(Operation.SECRET_UNDELETE, Action.UNDELETE)),
-        "destroy/{path...}", Map.of("POST", routes.numbered(Operation.SECRET_DESTROY, Action.DESTROY)));
+        Map.of("GET", VaultRequest.secret(Operation.SECRET_SUBKEYS, index.requireReached(routes::subkeys))),
+        "delete/{path...}", Map.of("POST", routes.versionsRoute(Operation.SECRET_DELETE, Action.DELETE)),
+        "undelete/{path...}", Map.of("POST", routes.versionsRoute(Operation.SECRET_UNDELETE, Action.UNDELETE)),
+        "destroy/{path...}", Map.of("POST", routes.versionsRoute(Operation.SECRET_DESTROY, Action.DESTROY)));
   }
 
-  private HttpResponse change(Call call, VaultRequest asked, Action action, List<Long> versions) throws Exception {
-    return Envelope.done(call, asked,
-        secrets.change(call, asked.place(), VersionSelection.NEWEST, VersionChange.of(action, versions)).position());
+  private HttpResponse change(Call call, VaultRequest request, Action action, List<Long> versions) throws Exception {
+    return Envelope.done(call, request,
+        secrets.change(call, request.secretPath(), VersionSelection.NEWEST, VersionChange.of(action, versions)).position());
   }
 
-  private Route<VaultRequest> numbered(Operation operation, Action action) {
-    return VaultRequest.secret(operation, (call, asked) -> {
-      List<Long> versions = asked.versions();
+  private Route<VaultRequest> versionsRoute(Operation operation, Action action) {
+    return VaultRequest.secret(operation, (call, request) -> {
+      List<Long> versions = request.versions();
       if (versions.isEmpty()) {
         throw Failure
             .badRequest(operation == Operation.SECRET_DESTROY
                 ? "no version number provided"
                 : "No version number provided");
       }
-      return change(call, asked, action, versions);
+      return change(call, request, action, versions);
     });
   }
 
-  private HttpResponse read(Call call, VaultRequest asked) throws Exception {
-    Result<SecretService.Found> found = secrets.read(call, asked.place(), VersionSelection.NEWEST,
-        asked.query("version"));
-    try (SecretService.Found there = found.value()) {
-      return answer(call, asked, found.position(), there, "data",
-          there.value() == null ? null : RawJson.of(there.value().json()));
+  private HttpResponse read(Call call, VaultRequest request) throws Exception {
+    Result<SecretService.Found> found = secrets.read(call, request.secretPath(), VersionSelection.NEWEST,
+        request.query("version"));
+    try (SecretService.Found secret = found.value()) {
+      return response(call, request, found.position(), secret, "data",
+          secret.value() == null ? null : RawJson.of(secret.value().json()));
     }
   }
 
   /** An unreadable version is a 404 whose body gives the reason. */
-  private static HttpResponse answer(Call call, VaultRequest asked, LogPosition position, SecretService.Found found,
+  private static HttpResponse response(Call call, VaultRequest request, LogPosition position, SecretService.Found found,
       String name,
       @Nullable RawJson data) {
-    return Envelope.data(found.value() == null ? 404 : 200, call, asked, position, out -> {
+    return Envelope.data(found.value() == null ? 404 : 200, call, request, position, out -> {
       out.name(name).raw(data == null ? RawJson.NULL : data).name("metadata").beginObject();
       metadata(out, found.metadata().customMetadata(), found.version());
       out.endObject();
@@ -126,13 +126,13 @@ final class SecretRoutes {
     return nanos == 0 ? "" : GoTime.format(Clocks.instant(nanos));
   }
 
-  private HttpResponse subkeys(Call call, VaultRequest asked) throws Exception {
-    long depth = asked.query("depth");
-    Result<SecretService.Found> found = secrets.read(call, asked.place(), VersionSelection.NEWEST,
-        asked.query("version"));
-    try (SecretService.Found there = found.value()) {
-      return answer(call, asked, found.position(), there, "subkeys",
-          there.value() == null ? null : structure(RawJson.of(there.value().json()), depth == 0 ? -1 : depth));
+  private HttpResponse subkeys(Call call, VaultRequest request) throws Exception {
+    long depth = request.query("depth");
+    Result<SecretService.Found> found = secrets.read(call, request.secretPath(), VersionSelection.NEWEST,
+        request.query("version"));
+    try (SecretService.Found secret = found.value()) {
+      return response(call, request, found.position(), secret, "subkeys",
+          secret.value() == null ? null : structure(RawJson.of(secret.value().json()), depth == 0 ? -1 : depth));
     }
   }
 
@@ -146,17 +146,17 @@ final class SecretRoutes {
     return RawJson.of(out.endObject().finish());
   }
 
-  private HttpResponse write(Call call, VaultRequest asked) throws Exception {
-    byte[] json = data(asked).bytes();
+  private HttpResponse write(Call call, VaultRequest request) throws Exception {
+    byte[] json = data(request).bytes();
     try {
-      return written(call, asked, secrets.write(call, asked.place(), VersionSelection.NEWEST, json, cas(asked)));
+      return written(call, request, secrets.write(call, request.secretPath(), VersionSelection.NEWEST, json, cas(request)));
     } finally {
       Crypto.wipe(json);
     }
   }
 
-  private static RawJson data(VaultRequest asked) throws Failure {
-    RawJson data = asked.field("data").orElseThrow(() -> Failure.badRequest("no data provided"));
+  private static RawJson data(VaultRequest request) throws Failure {
+    RawJson data = request.field("data").orElseThrow(() -> Failure.badRequest("no data provided"));
     if (!data.isObject()) {
       throw VaultRequest.invalid("data", "expected an object");
     }
@@ -166,8 +166,8 @@ final class SecretRoutes {
     return data;
   }
 
-  private static OptionalLong cas(VaultRequest asked) throws Failure {
-    RawJson options = asked.field("options").orElse(RawJson.NULL);
+  private static OptionalLong cas(VaultRequest request) throws Failure {
+    RawJson options = request.field("options").orElse(RawJson.NULL);
     if (options.isNull()) {
       return OptionalLong.empty();
     }
@@ -176,7 +176,7 @@ final class SecretRoutes {
     }
     List<String> unknown = options.members().keySet().stream().filter(name -> !name.equals("cas")).sorted().toList();
     if (!unknown.isEmpty()) {
-      asked.warn("Endpoint ignored these unrecognized options: [" + String.join(" ", unknown) + "]");
+      request.warn("Endpoint ignored these unrecognized options: [" + String.join(" ", unknown) + "]");
     }
     RawJson cas = options.members().get("cas");
     if (cas == null || cas.isNull()) {
@@ -189,46 +189,46 @@ final class SecretRoutes {
     }
   }
 
-  private static HttpResponse written(Call call, VaultRequest asked, Result<SecretService.Found> made) {
-    SecretService.Found now = made.value();
-    String warning = AttributeRules.validityWarning(now.metadata().attributes(), Instant.now());
+  private static HttpResponse written(Call call, VaultRequest request, Result<SecretService.Found> result) {
+    SecretService.Found written = result.value();
+    String warning = AttributeRules.validityWarning(written.metadata().attributes(), Instant.now());
     if (!warning.isEmpty()) {
-      asked.warn(warning);
+      request.warn(warning);
     }
-    return Envelope.data(200, call, asked, made.position(),
-        out -> metadata(out, now.metadata().customMetadata(), now.version()));
+    return Envelope.data(200, call, request, result.position(),
+        out -> metadata(out, written.metadata().customMetadata(), written.version()));
   }
 
-  private HttpResponse patch(Call call, VaultRequest asked) throws Exception {
-    Optional<HttpResponse> refusal = unlessMergePatch(asked);
+  private HttpResponse patch(Call call, VaultRequest request) throws Exception {
+    Optional<HttpResponse> refusal = requireMergePatch(request);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    RawJson patch = data(asked);
-    Result<SecretService.Found> made = secrets.patch(call, asked.place(), VersionSelection.NEWEST, old -> {
+    RawJson patch = data(request);
+    Result<SecretService.Found> result = secrets.patch(call, request.secretPath(), VersionSelection.NEWEST, old -> {
       byte[] json = RawJson.of(old).patched(patch);
       if (json.length > Limits.MAX_VALUE_BYTES) {
         Crypto.wipe(json);
         throw VaultFailures.TOO_LARGE;
       }
       return json;
-    }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), cas(asked));
-    SecretService.Found now = made.value();
-    return !now.version().readable()
-        ? Envelope.data(404, call, asked, made.position(),
-            out -> metadata(out, now.metadata().customMetadata(), now.version()))
-        : written(call, asked, made);
+    }, new RequestDigest().addText("merge").addAndWipe(patch.bytes()), cas(request));
+    SecretService.Found written = result.value();
+    return !written.version().readable()
+        ? Envelope.data(404, call, request, result.position(),
+            out -> metadata(out, written.metadata().customMetadata(), written.version()))
+        : written(call, request, result);
   }
 
   /** The 415 response if the body is not a merge patch. Clients then fall back to a read and a write. */
-  static Optional<HttpResponse> unlessMergePatch(VaultRequest asked) throws Failure {
-    String type = asked.in().header("Content-Type").orElse("").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+  static Optional<HttpResponse> requireMergePatch(VaultRequest request) throws Failure {
+    String type = request.http().header("Content-Type").orElse("").split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     if (!MEDIA_TYPE.matcher(type).matches()) {
       throw Failure.badRequest("mime: no media type");
     }
     return type.equals(MERGE_PATCH)
         ? Optional.empty()
-        : Optional.of(VaultFailures.told(415, ErrorCode.API_BAD_REQUEST.wire(),
+        : Optional.of(VaultFailures.error(415, ErrorCode.API_BAD_REQUEST.wire(),
             "PATCH requires Content-Type of " + MERGE_PATCH + ", provided " + type));
   }
 }

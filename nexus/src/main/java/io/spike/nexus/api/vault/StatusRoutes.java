@@ -28,29 +28,29 @@ final class StatusRoutes {
 
   static Map<String, Map<String, Route<?>>> of(NodeState node) {
     StatusRoutes routes = new StatusRoutes(node);
-    Route<?> health = always((_, asked) -> routes.health(asked));
+    Route<?> health = always((_, request) -> routes.health(request));
     return Map.of(
         "sys/health", Map.of("GET", health, "HEAD", health),
         "sys/seal-status", Map.of("GET", always((_, _) -> Envelope.bare(200, routes::seal))),
         "sys/leader", Map.of("GET", always((_, _) -> Envelope.bare(200, routes::leader))),
         "sys/init", Map.of("GET",
             always((_, _) -> Envelope.bare(200, out -> out.name("initialized").bool(routes.isInitialized()))),
-            "POST", always((_, _) -> VaultFailures.told(400, "api_bad_request",
+            "POST", always((_, _) -> VaultFailures.error(400, "api_bad_request",
                 "initialization through this API is not supported: run 'spike bootstrap'"))));
   }
 
   private static Route<VaultRequest> always(Route.Handler<VaultRequest> handler) {
-    return VaultRequest.anybody(Operation.HEALTH_READ, handler).inEveryState();
+    return VaultRequest.openRoute(Operation.HEALTH_READ, handler).inEveryState();
   }
 
   private boolean isInitialized() {
     return node.seal() != SealState.UNINITIALIZED;
   }
 
-  private HttpResponse health(VaultRequest asked) throws Failure {
+  private HttpResponse health(VaultRequest request) throws Failure {
     int status = Health.status(node);
     boolean standby = node.role() != NodeRole.LEADER;
-    return Envelope.bare(wanted(asked, status), out -> out.name("initialized").bool(isInitialized()).name("sealed")
+    return Envelope.bare(statusCode(request, status), out -> out.name("initialized").bool(isInitialized()).name("sealed")
         .bool(node.seal() != SealState.UNSEALED).name("standby").bool(standby).name("performance_standby").bool(false)
         .name("replication_performance_mode").string("disabled").name("replication_dr_mode").string("disabled")
         .name("server_time_utc").number(System.currentTimeMillis() / 1000).name("version").string(version())
@@ -58,17 +58,17 @@ final class StatusRoutes {
   }
 
   /** The caller can override the status code of each state. */
-  private static int wanted(VaultRequest asked, int status) throws Failure {
+  private static int statusCode(VaultRequest request, int status) throws Failure {
     // A parameter without a value means true.
-    boolean standbyOk = asked.in().query("standbyok").filter(String::isEmpty).isPresent()
-        || VaultKvApi.truth(asked.in(), "standbyok");
+    boolean standbyOk = request.http().query("standbyok").filter(String::isEmpty).isPresent()
+        || VaultKvApi.booleanQuery(request.http(), "standbyok");
     String name = switch (status) {
       case 200 -> "activecode";
       case 429 -> standbyOk ? "activecode" : "standbycode";
       case 501 -> "uninitcode";
       default -> "sealedcode";
     };
-    long code = asked.query(name);
+    long code = request.query(name);
     if (code != 0 && (code < 200 || code > 599)) {
       throw VaultRequest.invalid(name, "expected an HTTP status code");
     }

@@ -14,80 +14,80 @@ final class TokenParameters {
 
   private TokenParameters() {}
 
-  static Tokens.Lifetime ofLogin(VaultRequest asked) throws Failure {
+  static Tokens.Lifetime ofLogin(VaultRequest request) throws Failure {
     for (String role : List.of("role", "name")) {
-      warnIfSet(asked, role, "an SVID needs no role, and its token has the permissions of its SPIFFE ID");
+      warnIfSet(request, role, "an SVID needs no role, and its token has the permissions of its SPIFFE ID");
     }
-    return new Tokens.Lifetime(typeOfLogin(asked, Token.Type.SERVICE), 0, 0);
+    return new Tokens.Lifetime(typeOfLogin(request, Token.Type.SERVICE), 0, 0);
   }
 
   static Token.Type typeOfLogin(VaultRequest request, Token.Type byDefault) throws Failure {
-    String sent = request.in().header(TYPE_HEADER).orElse("");
+    String sent = request.http().header(TYPE_HEADER).orElse("");
     return sent.isEmpty() ? byDefault : type(TYPE_HEADER, sent);
   }
 
   /** Rejects a request for fewer permissions, because the token would have them all. */
-  static Tokens.Lifetime ofCreate(VaultRequest asked, Tokens tokens) throws Failure {
-    rejectIfSet(asked, "policies", "a token always has the permissions of its SPIFFE ID");
-    rejectIfSet(asked, "id", "custom token IDs are not supported");
-    rejectIfSet(asked, "entity_alias", "identity entities are not supported");
-    if (asked.number("num_uses").orElse(0) != 0) {
+  static Tokens.Lifetime ofCreate(VaultRequest request, Tokens tokens) throws Failure {
+    rejectIfSet(request, "policies", "a token always has the permissions of its SPIFFE ID");
+    rejectIfSet(request, "id", "custom token IDs are not supported");
+    rejectIfSet(request, "entity_alias", "identity entities are not supported");
+    if (request.number("num_uses").orElse(0) != 0) {
       throw Failure.badRequest("tokens are limited by time, not by number of uses: omit num_uses");
     }
-    warnIfSet(asked, "meta", "tokens store no metadata");
-    warnIfSet(asked, "display_name", "a token's display name is its SPIFFE ID");
-    if (asked.truth("no_default_policy").orElse(false)) {
-      asked.warn("no_default_policy is ignored: a token has the permissions of its SPIFFE ID");
+    warnIfSet(request, "meta", "tokens store no metadata");
+    warnIfSet(request, "display_name", "a token's display name is its SPIFFE ID");
+    if (request.booleanField("no_default_policy").orElse(false)) {
+      request.warn("no_default_policy is ignored: a token has the permissions of its SPIFFE ID");
     }
     // Every token is an orphan, and the response says so.
-    var _ = asked.truth("no_parent");
+    var _ = request.booleanField("no_parent");
 
-    Token.Type type = type("type", asked.text("type").orElse(""));
-    long period = duration(asked, "period");
-    long ttl = duration(asked, "ttl");
-    long lease = duration(asked, "lease");
-    long maxTtl = duration(asked, "explicit_max_ttl");
+    Token.Type type = type("type", request.text("type").orElse(""));
+    long period = duration(request, "period");
+    long ttl = duration(request, "ttl");
+    long lease = duration(request, "lease");
+    long maxTtl = duration(request, "explicit_max_ttl");
     ttl = ttl == 0 ? lease : ttl;
     if (period != 0) {
       if (type == Token.Type.BATCH) {
         throw Failure.badRequest("batch tokens cannot have a period");
       }
       if (ttl != 0 && ttl != period) {
-        asked.warn("ttl is ignored: the TTL of a periodic token is its period");
+        request.warn("ttl is ignored: the TTL of a periodic token is its period");
       }
       type = Token.Type.PERIODIC;
       ttl = period;
     }
-    if (!asked.truth("renewable").orElse(true)) {
-      maxTtl = maxTtl == 0 ? tokens.length(ttl) : Math.min(maxTtl, tokens.length(ttl));
+    if (!request.booleanField("renewable").orElse(true)) {
+      maxTtl = maxTtl == 0 ? tokens.grantedTtl(ttl) : Math.min(maxTtl, tokens.grantedTtl(ttl));
     }
     return new Tokens.Lifetime(type, ttl, maxTtl);
   }
 
   /** Warns if a new token expires earlier than requested. */
-  static void warnIfShorter(VaultRequest asked, Tokens.Lifetime wanted, Token token) {
-    boolean periodic = wanted.type() == Token.Type.PERIODIC;
+  static void warnIfShorter(VaultRequest request, Tokens.Lifetime requested, Token token) {
+    boolean periodic = requested.type() == Token.Type.PERIODIC;
     long maxTtl = token.latest() - token.issued();
-    warnIfCapped(asked, periodic ? "period" : "TTL", wanted.ttl(), token.until() - token.issued());
-    if (wanted.maxTtl() > wanted.ttl() && wanted.type() != Token.Type.BATCH) {
-      warnIfCapped(asked, "explicit_max_ttl", wanted.maxTtl(), maxTtl);
+    warnIfCapped(request, periodic ? "period" : "TTL", requested.ttl(), token.until() - token.issued());
+    if (requested.maxTtl() > requested.ttl() && requested.type() != Token.Type.BATCH) {
+      warnIfCapped(request, "explicit_max_ttl", requested.maxTtl(), maxTtl);
     }
-    if (periodic && wanted.maxTtl() == 0) {
-      asked.warn("this periodic token expires after " + format(maxTtl) + ", however often it is renewed");
+    if (periodic && requested.maxTtl() == 0) {
+      request.warn("this periodic token expires after " + format(maxTtl) + ", however often it is renewed");
     }
   }
 
   /** Uses Vault's wording. Durations are nanoseconds. */
-  static void warnIfCapped(VaultRequest asked, String what, long wanted, long granted) {
-    if (seconds(wanted) > seconds(granted)) {
-      asked.warn(what + " of \"" + format(wanted) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
+  static void warnIfCapped(VaultRequest request, String what, long requested, long granted) {
+    if (seconds(requested) > seconds(granted)) {
+      request.warn(what + " of \"" + format(requested) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
           + what + " value is capped accordingly");
     }
   }
 
   /** Nanoseconds; 0 if it is not set. */
-  static long duration(VaultRequest asked, String name) throws Failure {
-    long nanos = asked.duration(name).orElse(0);
+  static long duration(VaultRequest request, String name) throws Failure {
+    long nanos = request.duration(name).orElse(0);
     if (nanos < 0) {
       throw Failure.badRequest(name + " must be positive");
     }
@@ -111,21 +111,21 @@ final class TokenParameters {
     };
   }
 
-  private static boolean isSet(VaultRequest asked, String name) {
-    return asked.field(name).filter(value -> value.isArray()
+  private static boolean isSet(VaultRequest request, String name) {
+    return request.field(name).filter(value -> value.isArray()
         ? !value.elements().isEmpty()
         : value.isObject() ? !value.members().isEmpty() : !value.text().isEmpty()).isPresent();
   }
 
-  private static void rejectIfSet(VaultRequest asked, String name, String why) throws Failure {
-    if (isSet(asked, name)) {
+  private static void rejectIfSet(VaultRequest request, String name, String why) throws Failure {
+    if (isSet(request, name)) {
       throw Failure.badRequest(why + ": omit " + name);
     }
   }
 
-  private static void warnIfSet(VaultRequest asked, String name, String why) {
-    if (isSet(asked, name)) {
-      asked.warn(name + " is ignored: " + why);
+  private static void warnIfSet(VaultRequest request, String name, String why) {
+    if (isSet(request, name)) {
+      request.warn(name + " is ignored: " + why);
     }
   }
 }

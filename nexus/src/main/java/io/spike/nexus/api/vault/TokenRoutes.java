@@ -33,11 +33,11 @@ final class TokenRoutes {
   static Map<String, Map<String, Route<?>>> of(NodeState node, MountResolver aliases) {
     TokenRoutes routes = new TokenRoutes(node, aliases);
     return Map.of(
-        "sys/capabilities-self", Map.of("POST", VaultRequest.anybody(Operation.OFFER_READ, routes::capabilities)));
+        "sys/capabilities-self", Map.of("POST", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::capabilities)));
   }
 
-  private HttpResponse capabilities(Call call, VaultRequest asked) throws Exception {
-    RawJson sent = asked.field("paths").or(() -> asked.field("path")).orElse(RawJson.NULL);
+  private HttpResponse capabilities(Call call, VaultRequest request) throws Exception {
+    RawJson sent = request.field("paths").or(() -> request.field("path")).orElse(RawJson.NULL);
     List<String> paths = sent.isArray()
         ? sent.elements().stream().map(RawJson::text).toList()
         : sent.isNull() ? List.of() : Stream.of(sent.text().split(",")).map(String::strip).toList();
@@ -45,16 +45,16 @@ final class TokenRoutes {
       throw Failure.badRequest("paths must be supplied");
     }
     SequencedMap<String, List<String>> found = new LinkedHashMap<>();
-    String namespace = asked.namespace();
+    String namespace = request.namespace();
     MountTable table = paths.stream().allMatch(path -> path.startsWith(MountRoutes.MOUNT))
         ? MountTable.EMPTY
         : aliases.table(call.principal(), namespace, call.deadline());
     paths.forEach(
         path -> found.put(path, capabilities(call, namespace, AliasPaths.belowSecret(table, namespace, path))));
-    return Envelope.twice(call, asked, out -> {
-      found.forEach((path, can) -> {
+    return Envelope.dataAndTopLevel(call, request, out -> {
+      found.forEach((path, capabilities) -> {
         out.name(path).beginArray();
-        can.forEach(out::string);
+        capabilities.forEach(out::string);
         out.endArray();
       });
       if (found.size() == 1) {
@@ -78,32 +78,32 @@ final class TokenRoutes {
     }
     String secret = namespace.isEmpty() ? parts[1] : "tenants/" + namespace + "/" + parts[1];
     LogState state = node.state();
-    boolean reads = call.permissions().allow(
+    boolean reads = call.permissions().allows(
         parts[0].equals("metadata") ? Operation.SECRET_METADATA : Operation.SECRET_GET, secret, state);
-    boolean puts = call.permissions().allow(Operation.SECRET_PUT, secret, state);
-    boolean writes = call.permissions().allow(Operation.SECRET_DELETE, secret, state);
-    List<String> can = new ArrayList<>();
+    boolean puts = call.permissions().allows(Operation.SECRET_PUT, secret, state);
+    boolean writes = call.permissions().allows(Operation.SECRET_DELETE, secret, state);
+    List<String> capabilities = new ArrayList<>();
     switch (parts[0]) {
       case "data" -> {
-        add(can, reads, puts, "create", "patch", "read", "update");
-        add(can, false, writes, "delete");
+        add(capabilities, reads, puts, "create", "patch", "read", "update");
+        add(capabilities, false, writes, "delete");
       }
       case "metadata" -> {
-        add(can, reads, writes, "create", "delete", "patch", "read", "update");
-        if (call.permissions().allow(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
-            || call.permissions().allow(Operation.SECRET_LIST, secret, state)) {
-          can.add("list");
+        add(capabilities, reads, writes, "create", "delete", "patch", "read", "update");
+        if (call.permissions().allows(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)
+            || call.permissions().allows(Operation.SECRET_LIST, secret, state)) {
+          capabilities.add("list");
         }
       }
-      case "subkeys" -> add(can, reads, false, "read");
-      case "delete", "undelete", "destroy" -> add(can, false, writes, "update");
+      case "subkeys" -> add(capabilities, reads, false, "read");
+      case "delete", "undelete", "destroy" -> add(capabilities, false, writes, "update");
       default -> {
       }
     }
-    return can.isEmpty() ? List.of("deny") : can.stream().sorted().toList();
+    return capabilities.isEmpty() ? List.of("deny") : capabilities.stream().sorted().toList();
   }
 
-  private static void add(List<String> can, boolean reads, boolean writes, String... words) {
-    Stream.of(words).filter(word -> word.equals("read") ? reads : writes).forEach(can::add);
+  private static void add(List<String> capabilities, boolean reads, boolean writes, String... words) {
+    Stream.of(words).filter(word -> word.equals("read") ? reads : writes).forEach(capabilities::add);
   }
 }

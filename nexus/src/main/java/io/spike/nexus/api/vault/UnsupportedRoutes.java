@@ -47,7 +47,7 @@ enum UnsupportedRoutes {
   /** The fallback route for an unmatched path. */
   static Route<?> route(String path) {
     UnsupportedRoutes family = List.of(values()).stream().filter(each -> each.has(path)).findFirst().orElse(ENGINES);
-    return VaultRequest.anybody(Operation.OFFER_READ,
+    return VaultRequest.openRoute(Operation.CAPABILITIES_READ,
         (call, _) -> family.refused(path, call.principal().has(Role.SUPERUSER)));
   }
 
@@ -59,12 +59,12 @@ enum UnsupportedRoutes {
   private HttpResponse refused(String path, boolean isSuperuser) {
     if (this == WRAPPING || this == NAMESPACES) {
       // Clients hide the message of a 404: they look for a secret instead, or report that there are no namespaces.
-      return VaultFailures.told(400, "api_bad_request", message);
+      return VaultFailures.error(400, "api_bad_request", message);
     }
     return isSuperuser
         ? VaultFailures.errors(404, "no handler for route \"" + path + "\". route entry not found. " + message)
             .because("api_not_found", message)
-        : VaultFailures.errors(403, VaultFailures.several("permission denied", message))
+        : VaultFailures.errors(403, VaultFailures.multiError("permission denied", message))
             .because("access_unauthorized", message);
   }
 }

@@ -34,20 +34,20 @@ final class VaultFailures {
   static HttpResponse render(Failure failure) {
     String message = failure.message() == null ? "internal error" : failure.message();
     if (failure == UNSUPPORTED || failure == NO_PUSH) {
-      return errors(405, several(message));
+      return errors(405, multiError(message));
     }
     if (failure == SecretService.CAS_REQUIRED) {
       return errors(400, "check-and-set parameter required for this call");
     }
     if (!failure.violations().isEmpty()) {
-      return errors(400, several(failure.violations().toArray(String[]::new)));
+      return errors(400, multiError(failure.violations().toArray(String[]::new)));
     }
     if (failure == TOO_LARGE) {
       return errors(413, message);
     }
     if (failure == Failure.INVALID_TOKEN) {
       // Vault Agent logs in again only when it finds these words.
-      return errors(403, several("permission denied", "invalid token"));
+      return errors(403, multiError("permission denied", "invalid token"));
     }
     if (failure == NO_INDEX) {
       return errors(412, message);
@@ -55,7 +55,7 @@ final class VaultFailures {
     return switch (failure.code()) {
       case ACCESS_UNAUTHORIZED -> errors(403, failure == Failure.NO_CREDENTIALS
           ? "permission denied"
-          : several(message.startsWith(Failure.DENIED_BECAUSE) ? message : "permission denied"));
+          : multiError(message.startsWith(Failure.DENIED_BECAUSE) ? message : "permission denied"));
       case API_NOT_FOUND -> failure == NO_NAMESPACE || failure == Tenants.UNKNOWN
           ? errors(404, "namespace not found")
           : errors(404);
@@ -71,12 +71,12 @@ final class VaultFailures {
       case SECRET_NOT_YET_VALID, SECRET_EXPIRED -> errors(403, failure.code().wire() + ": " + message);
       case TENANT_RATE_REACHED -> errors(429, message);
       case API_BAD_REQUEST, DATA_READ_FAILURE, VALUE_ERASED, TENANT_LIMIT_REACHED -> errors(400, message);
-      case API_INTERNAL_ERROR, GEN_GENERAL_FAILURE -> errors(500, several("internal error"));
+      case API_INTERNAL_ERROR, GEN_GENERAL_FAILURE -> errors(500, multiError("internal error"));
     };
   }
 
   /** Formats messages like a Go multierror. */
-  static String several(String... messages) {
+  static String multiError(String... messages) {
     return (messages.length == 1 ? "1 error" : messages.length + " errors") + " occurred:\n\t* "
         + String.join("\n\t* ", messages) + "\n\n";
   }
@@ -88,7 +88,7 @@ final class VaultFailures {
   }
 
   /** A failure with a status that no native error code has; the message is audited. */
-  static HttpResponse told(int status, String code, String message) {
+  static HttpResponse error(int status, String code, String message) {
     return errors(status, message).because(code, new String(message.getBytes(UTF_8), UTF_8));
   }
 }

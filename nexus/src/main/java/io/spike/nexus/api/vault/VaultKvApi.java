@@ -43,7 +43,7 @@ public final class VaultKvApi implements Api {
   private static final Pattern OUTER_SLASHES = Pattern.compile("^/+|/+$");
   private static final String ROOT = "/v1/";
   /** SPIKE's SDK uses this path and expects SPIKE's unknown-route response. */
-  private static final String SPIKES = "/v1/auth/initialization";
+  private static final String SPIKE_SDK_PATH = "/v1/auth/initialization";
   private static final Set<String> OPEN = Set.of("sys/health", "sys/seal-status", "sys/leader", "sys/init");
   private static final String NAMESPACE = "X-Vault-Namespace";
   private static final String WRAP = "X-Vault-Wrap-TTL";
@@ -55,10 +55,10 @@ public final class VaultKvApi implements Api {
   private final IssuerLoginRoute issuerLogin;
   private final Webhook webhook;
   private final MountResolver aliases;
-  private final Set<String> others;
+  private final Set<String> otherRoots;
 
   public VaultKvApi(NodeState node, SecretService secrets, Tokens tokens, JwtSvids svids, Logins logins,
-      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, Set<String> others) {
+      Issuers issuers, AuthenticatorChain authenticator, MountResolver aliases, Set<String> otherRoots) {
     Index index = new Index(node);
     Map<String, Map<String, Route<?>>> all = new HashMap<>();
     SecretRoutes.of(secrets, index).forEach((path, route) -> all.put(MountRoutes.MOUNT + path, route));
@@ -74,7 +74,7 @@ public final class VaultKvApi implements Api {
     this.routes = new PathTable<>(all);
     this.webhook = new Webhook(secrets, index);
     this.aliases = aliases;
-    this.others = Set.copyOf(others);
+    this.otherRoots = Set.copyOf(otherRoots);
   }
 
   /**
@@ -83,11 +83,11 @@ public final class VaultKvApi implements Api {
    */
   @Override
   public boolean takes(String path) {
-    if (!path.startsWith(ROOT) || path.equals(SPIKES)) {
+    if (!path.startsWith(ROOT) || path.equals(SPIKE_SDK_PATH)) {
       return Webhook.takes(path);
     }
     int slash = path.indexOf('/', ROOT.length());
-    return slash > 0 && !others.contains(path.substring(ROOT.length(), slash));
+    return slash > 0 && !otherRoots.contains(path.substring(ROOT.length(), slash));
   }
 
   @Override
@@ -105,7 +105,7 @@ public final class VaultKvApi implements Api {
       throw Failure.badRequest("response wrapping is not supported: omit the " + WRAP + " header");
     }
     if (Webhook.takes(request.path())) {
-      notReadyFirst(notReady);
+      requireReady(notReady);
       return webhook.find(request, namespace);
     }
     Optional<Match<?>> login = method(request).equals("POST") ? issuerLogin.find(namespace, path) : Optional.empty();
@@ -113,7 +113,7 @@ public final class VaultKvApi implements Api {
       return login.get();
     }
     if (needsAlias(request, address)) {
-      notReadyFirst(notReady);
+      requireReady(notReady);
       return belowAlias(request, path);
     }
     return match(request, address, notReady);
@@ -142,13 +142,13 @@ public final class VaultKvApi implements Api {
 
   private Match<?> match(HttpRequest request, Address address, Optional<Failure> notReady) throws Failure {
     String path = address.path;
-    Optional<PathTable.Found<Map<String, Route<?>>>> there = isFolder(path) && method(request).equals("GET")
+    Optional<PathTable.Found<Map<String, Route<?>>>> found = isFolder(path) && method(request).equals("GET")
         ? Optional.empty()
         : routes.find(path);
-    Route<?> route = there.isEmpty() ? null : there.get().value().get(method(request));
-    if (there.isEmpty() || route == null) {
-      notReadyFirst(notReady);
-      if (there.isPresent() && !InvalidPaths.isRoot(path)) {
+    Route<?> route = found.isEmpty() ? null : found.get().value().get(method(request));
+    if (found.isEmpty() || route == null) {
+      requireReady(notReady);
+      if (found.isPresent() && !InvalidPaths.isRoot(path)) {
         throw VaultFailures.UNSUPPORTED;
       }
       Route<?> none = path.startsWith(MountRoutes.MOUNT)
@@ -156,7 +156,7 @@ public final class VaultKvApi implements Api {
           : UnsupportedRoutes.route(path);
       return address.match(none, Map.of(VaultRequest.NAMESPACE, address.namespace));
     }
-    Map<String, String> variables = new HashMap<>(there.get().variables());
+    Map<String, String> variables = new HashMap<>(found.get().variables());
     variables.put(VaultRequest.NAMESPACE, address.namespace);
     return address.match(route, variables);
   }
@@ -206,7 +206,7 @@ public final class VaultKvApi implements Api {
   }
 
   /** A sealed node reports that before any other error. */
-  private static void notReadyFirst(Optional<Failure> notReady) throws Failure {
+  private static void requireReady(Optional<Failure> notReady) throws Failure {
     if (notReady.isPresent()) {
       throw notReady.get();
     }
@@ -233,8 +233,8 @@ public final class VaultKvApi implements Api {
     if (!method.equals("GET")) {
       return method;
     }
-    boolean list = truth(request, "list");
-    boolean scan = truth(request, "scan");
+    boolean list = booleanQuery(request, "list");
+    boolean scan = booleanQuery(request, "scan");
     if (list && scan) {
       throw Failure.badRequest("list and scan cannot be combined");
     }
@@ -242,7 +242,7 @@ public final class VaultKvApi implements Api {
   }
 
   /** A boolean in the query, as Go reads it; false if absent or empty. */
-  static boolean truth(HttpRequest request, String name) throws Failure {
+  static boolean booleanQuery(HttpRequest request, String name) throws Failure {
     String sent = request.query(name).orElse("");
     if (!TRUE.contains(sent) && !FALSE.contains(sent)) {
       throw Failure.badRequest(name + " must be true or false");

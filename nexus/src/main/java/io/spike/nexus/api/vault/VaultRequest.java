@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreadQuery the same for the query
  * @param notices warnings that the handler has added
  */
-record VaultRequest(HttpRequest in, String namespace, String path, RawJson body, Set<String> unreadFields,
+record VaultRequest(HttpRequest http, String namespace, String path, RawJson body, Set<String> unreadFields,
     Set<String> unreadQuery, List<String> notices) implements AutoCloseable {
 
   static final String NAMESPACE = "namespace";
@@ -41,16 +41,16 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
   private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH");
 
   /** Reads the body, where the method has one. */
-  static VaultRequest read(HttpRequest in, Map<String, String> variables) throws Exception {
-    RawJson body = WRITES.contains(in.method()) ? parsed(in.body()) : RawJson.NULL;
+  static VaultRequest read(HttpRequest http, Map<String, String> variables) throws Exception {
+    RawJson body = WRITES.contains(http.method()) ? parse(http.body()) : RawJson.NULL;
     try {
       if (!body.isObject() && !body.isNull()) {
         throw Failure.badRequest("failed to decode JSON input: the body must be an object");
       }
-      Set<String> query = new HashSet<>(in.queryParameters().keySet());
+      Set<String> query = new HashSet<>(http.queryParameters().keySet());
       // These were used to select the route.
       query.removeAll(Set.of("list", "scan"));
-      return new VaultRequest(in, variables.getOrDefault(NAMESPACE, ""), variables.getOrDefault(PATH, ""), body,
+      return new VaultRequest(http, variables.getOrDefault(NAMESPACE, ""), variables.getOrDefault(PATH, ""), body,
           new HashSet<>(body.isObject() ? body.members().keySet() : Set.of()), query, new ArrayList<>());
     } catch (Failure e) {
       body.close();
@@ -58,7 +58,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     }
   }
 
-  private static RawJson parsed(byte[] body) throws Failure {
+  private static RawJson parse(byte[] body) throws Failure {
     try {
       return body.length == 0 ? RawJson.NULL : RawJson.parse(body);
     } catch (BadMessageException e) {
@@ -70,7 +70,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
 
   /** A route about one secret. */
   static Route<VaultRequest> secret(Operation operation, Route.Handler<VaultRequest> handler) {
-    return new Route<>(operation, VaultRequest::read, VaultRequest::full, handler).checked(VaultRequest::fault);
+    return new Route<>(operation, VaultRequest::read, VaultRequest::fullPath, handler).checked(VaultRequest::validationError);
   }
 
   /** A route about all secrets of a tenant. */
@@ -79,13 +79,13 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
   }
 
   /** A route open to any caller, except from a credential that is restricted to another namespace. */
-  static Route<VaultRequest> anybody(Operation operation, Route.Handler<VaultRequest> handler) {
+  static Route<VaultRequest> openRoute(Operation operation, Route.Handler<VaultRequest> handler) {
     return new Route<>(operation, VaultRequest::read, _ -> operation.word(), handler)
         .inTenant(VaultRequest::namespace);
   }
 
   /** The SPIKE path of the secret. */
-  String full() {
+  String fullPath() {
     return namespace.isEmpty() ? path : "tenants/" + namespace + "/" + path;
   }
 
@@ -93,12 +93,12 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     return namespace.isEmpty() ? ReservedPaths.SECRETS : "tenants/" + namespace + "/" + ReservedPaths.SECRETS;
   }
 
-  private @Nullable String fault() {
-    return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.fault(full());
+  private @Nullable String validationError() {
+    return path.endsWith("/") ? "cannot write to a path ending in '/'" : SecretPaths.fault(fullPath());
   }
 
-  TenantPath place() {
-    return TenantPath.parse(full());
+  TenantPath secretPath() {
+    return TenantPath.parse(fullPath());
   }
 
   // ---- fields
@@ -122,7 +122,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
   /** A query parameter; the empty string if absent. */
   String queryText(String name) {
     unreadQuery.remove(name);
-    return in.query(name).orElse("");
+    return http.query(name).orElse("");
   }
 
   /** All fields of the body; none counts as read. */
@@ -149,7 +149,7 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
     }
   }
 
-  Optional<Boolean> truth(String name) throws Failure {
+  Optional<Boolean> booleanField(String name) throws Failure {
     Optional<RawJson> sent = field(name);
     if (sent.isEmpty()) {
       return Optional.empty();
@@ -214,6 +214,6 @@ record VaultRequest(HttpRequest in, String namespace, String path, RawJson body,
   /** Omits the path and the body. */
   @Override
   public String toString() {
-    return "Asked[" + in.method() + "]";
+    return "Asked[" + http.method() + "]";
   }
 }

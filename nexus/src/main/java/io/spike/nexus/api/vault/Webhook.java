@@ -35,7 +35,7 @@ final class Webhook {
 
   Webhook(SecretService secrets, Index index) {
     this.secrets = secrets;
-    this.route = VaultRequest.secret(Operation.SECRET_GET, index.reached(this::read));
+    this.route = VaultRequest.secret(Operation.SECRET_GET, index.requireReached(this::read));
   }
 
   /** Whether a path, as sent, is the webhook's. */
@@ -88,16 +88,16 @@ final class Webhook {
     }
   }
 
-  private HttpResponse read(Call call, VaultRequest asked) throws Exception {
-    boolean unwrap = asked.queryText("unwrap").isEmpty() || VaultKvApi.truth(asked.in(), "unwrap");
-    Result<SecretValue> found = secrets.get(call, asked.place(), asked.query("version"));
+  private HttpResponse read(Call call, VaultRequest request) throws Exception {
+    boolean unwrap = request.queryText("unwrap").isEmpty() || VaultKvApi.booleanQuery(request.http(), "unwrap");
+    Result<SecretValue> found = secrets.get(call, request.secretPath(), request.query("version"));
     try (SecretValue value = found.value()) {
       byte[] strings = ValuesJson.strings(value.json());
       try {
-        RawJson chosen = chosen(RawJson.of(strings), asked.queryText("property"), unwrap);
+        RawJson select = select(RawJson.of(strings), request.queryText("property"), unwrap);
         return Envelope.bare(200, out -> {
-          out.name("value").raw(chosen);
-          List<String> warnings = asked.warnings();
+          out.name("value").raw(select);
+          List<String> warnings = request.warnings();
           if (!warnings.isEmpty()) {
             out.name("warnings").beginArray();
             warnings.forEach(out::string);
@@ -116,7 +116,7 @@ final class Webhook {
    * @param unwrap whether a secret whose only key is {@code value} returns just that value, which {@code
    *     dataFrom.extract} cannot read
    */
-  private static RawJson chosen(RawJson all, String property, boolean unwrap) throws Failure {
+  private static RawJson select(RawJson all, String property, boolean unwrap) throws Failure {
     Map<String, RawJson> members = all.isObject() ? all.members() : Map.of();
     if (property.isEmpty()) {
       return unwrap && members.size() == 1 ? members.getOrDefault("value", all) : all;

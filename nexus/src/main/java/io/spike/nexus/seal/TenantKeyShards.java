@@ -38,12 +38,12 @@ import org.slf4j.LoggerFactory;
  * peer. If no node has it, the leader seals the tenant so that all nodes respond alike. Thread-safe; processes one
  * shard at a time.
  */
-public final class HoldersShards implements AutoCloseable {
+public final class TenantKeyShards implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(HoldersShards.class);
+  private static final Logger LOG = LoggerFactory.getLogger(TenantKeyShards.class);
   private static final Duration TICK = Duration.ofMillis(250);
-  private static final Duration ASK = Duration.ofSeconds(1);
-  private static final Duration WRITE = Duration.ofSeconds(5);
+  private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(5);
   /** How long to assume that an unresponsive member may be partitioned and still have the key. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int SYSTEM = 0;
@@ -67,13 +67,13 @@ public final class HoldersShards implements AutoCloseable {
   private record Collected(long term, long last, ShardCollection shards) {}
 
   /** Starts immediately; {@code self} is this node's SPIFFE ID. */
-  public HoldersShards(EventStore store, RaftNode raft, Reader reader, Writer writer, String self) {
+  public TenantKeyShards(EventStore store, RaftNode raft, Reader reader, Writer writer, String self) {
     this.store = store;
     this.raft = raft;
     this.reader = reader;
     this.writer = writer;
     this.self = new Caller(self, "keys of tenants' holders", "");
-    this.running = PeriodicTask.every("tenant-held-keys", TICK, this::look).start();
+    this.running = PeriodicTask.every("tenant-held-keys", TICK, this::tick).start();
   }
 
   /** The key for a peer; empty if this node lacks it. The caller must wipe it. */
@@ -105,28 +105,28 @@ public final class HoldersShards implements AutoCloseable {
       return ShardReceipt.of(ShardReceipt.Status.REFUSED,
           "this tenant does not use a tenant-held key, so it accepts no shards");
     }
-    String fault = fault(shareSet.get(), index, shard);
-    if (fault != null) {
-      LOG.warn("{} submitted an invalid shard for tenant {}: {}", caller.spiffeId(), number, fault);
-      return ShardReceipt.of(ShardReceipt.Status.REFUSED, fault);
+    String error = validationError(shareSet.get(), index, shard);
+    if (error != null) {
+      LOG.warn("{} submitted an invalid shard for tenant {}: {}", caller.spiffeId(), number, error);
+      return ShardReceipt.of(ShardReceipt.Status.REFUSED, error);
     }
     if (tenant.state() != Tenant.State.SEALED && store.tenantHolders().hasKey(number)) {
-      return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.get().threshold(), 0, true, "");
+      return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.get().threshold(), 0, true, "");
     }
     ShardCollection current = collection(tenant, shareSet.get(), status.term());
     boolean added = current.add(index, shard, caller.spiffeId());
     LOG.info("{} submitted shard {} for tenant {}: {} more needed", caller.spiffeId(), index, number,
         current.remaining());
     if (current.remaining() > 0) {
-      return new ShardReceipt(ShardReceipt.Status.TAKEN, current.collected(), current.remaining(), false,
+      return new ShardReceipt(ShardReceipt.Status.ACCEPTED, current.collected(), current.remaining(), false,
           added ? "" : "shard " + index + " was already submitted");
     }
     open(tenant, current, caller, deadline);
     forget(number);
-    return new ShardReceipt(ShardReceipt.Status.TAKEN, shareSet.get().threshold(), 0, true, "");
+    return new ShardReceipt(ShardReceipt.Status.ACCEPTED, shareSet.get().threshold(), 0, true, "");
   }
 
-  private static @Nullable String fault(ShareCommitments shareSet, int index, SecretBytes shard) {
+  private static @Nullable String validationError(ShareCommitments shareSet, int index, SecretBytes shard) {
     OptionalInt match = shareSet.indexOf(shard);
     if (match.isEmpty()) {
       return "shard " + index
@@ -164,15 +164,15 @@ public final class HoldersShards implements AutoCloseable {
         throw new IllegalStateException(
             "the shards match their commitments but do not reconstruct the tenant-held key");
       }
-      set(tenant, false, complete.givers(), caller, deadline);
-      LOG.warn("tenant {} was unsealed by its key holders: {}", tenant.number(), complete.givers());
+      setSealed(tenant, false, complete.submitters(), caller, deadline);
+      LOG.warn("tenant {} was unsealed by its key holders: {}", tenant.number(), complete.submitters());
     } finally {
       // If that failed, no node may keep the key.
       store.tenantHolders().forget(tenant.number());
     }
   }
 
-  private void set(Tenant tenant, boolean sealed, String reason, Caller caller, Instant deadline) throws Exception {
+  private void setSealed(Tenant tenant, boolean sealed, String reason, Caller caller, Instant deadline) throws Exception {
     Mutation mutation = Mutation.because(reason, store.tenants().name(tenant.number()).orElseThrow(),
         new TenantEvent.TenantChanged(tenant.number(), TenantSettings.of(TenantSetting.SEALED, sealed ? 1 : 0)));
     Outcome.Accepted accepted = writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
@@ -180,37 +180,37 @@ public final class HoldersShards implements AutoCloseable {
     Await.on(store.log().await(accepted.sequence()), deadline);
   }
 
-  private void look() throws Exception {
+  private void tick() throws Exception {
     List<Tenant> now = store.tenantHolders().missingKeys();
     lacking.keySet().retainAll(now.stream().map(Tenant::number).toList());
     if (!now.isEmpty()) {
-      List<PeerReport> others = Await.on(raft.peers(ASK), Instant.now().plus(ASK).plus(ASK)).stream()
+      List<PeerReport> others = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
           .filter(peer -> !peer.id().equals(raft.status().self())).toList();
       for (Tenant tenant : now) {
         long since = lacking.computeIfAbsent(tenant.number(), _ -> System.nanoTime());
         if (!find(tenant.number(), others) || System.nanoTime() - since > TIMEOUT.toNanos()) {
-          sealWhatNobodyHas(tenant.number());
+          sealIfKeyIsLost(tenant.number());
         }
       }
     }
-    forgetWhenOver();
+    discardStaleCollections();
   }
 
   /** Whether the key was found, or an unresponsive member may have it. */
   private boolean find(int tenant, List<PeerReport> others) throws InterruptedException {
-    boolean silent = false;
+    boolean unresponsive = false;
     for (PeerReport peer : others) {
       try {
         byte[] key = peer.reachable()
-            ? Await.on(raft.runTask(peer.id(), new SealTask.AskHoldersKey(tenant).encode(), ASK), Instant.now().plus(ASK))
+            ? Await.on(raft.runTask(peer.id(), new SealTask.GetTenantKey(tenant).encode(), PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT))
             : new byte[0];
-        silent |= !peer.reachable();
-        if (key.length == SealTask.SECRET) {
+        unresponsive |= !peer.reachable();
+        if (key.length == SealTask.KEY_BYTES) {
           try (SecretBytes found = SecretBytes.take(key)) {
             if (store.tenantHolders().supplyKey(tenant, found)) {
               return true;
             }
-            silent = true;
+            unresponsive = true;
           }
         }
       } catch (InterruptedException e) {
@@ -219,15 +219,15 @@ public final class HoldersShards implements AutoCloseable {
         return true;
       } catch (Exception e) {
         LOG.debug("cannot query node {} for the tenant-held key of tenant {}", peer.id(), tenant, e);
-        silent = true;
+        unresponsive = true;
       }
     }
-    return silent;
+    return unresponsive;
   }
 
-  private synchronized void sealWhatNobodyHas(int number) throws Exception {
+  private synchronized void sealIfKeyIsLost(int number) throws Exception {
     RaftStatus status = raft.status();
-    Instant deadline = Instant.now().plus(WRITE);
+    Instant deadline = Instant.now().plus(WRITE_TIMEOUT);
     if (status.role() != Role.LEADER || !status.ready()) {
       return;
     }
@@ -235,7 +235,7 @@ public final class HoldersShards implements AutoCloseable {
     // The key holders may have supplied it meanwhile.
     for (Tenant tenant : store.tenantHolders().missingKeys()) {
       if (tenant.number() == number) {
-        set(tenant, true, "no node has the key of its holders any more", self, deadline);
+        setSealed(tenant, true, "no node has the key of its holders any more", self, deadline);
         LOG.warn("tenant {} is sealed until {} of its key holders submit their shards: no node has the "
             + "tenant-held key any more",
             number,
@@ -244,7 +244,7 @@ public final class HoldersShards implements AutoCloseable {
     }
   }
 
-  private synchronized void forgetWhenOver() {
+  private synchronized void discardStaleCollections() {
     RaftStatus status = raft.status();
     List.copyOf(collections.entrySet()).stream()
         .filter(each -> status.role() != Role.LEADER || status.term() != each.getValue().term)

@@ -13,8 +13,8 @@ import java.time.Instant;
  * @param time when the request arrived
  * @param outcome the stable error code; empty on success
  * @param version the secret version whose values it contains; 0 for none
- * @param giver the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists none
+ * @param policyTenant the tenant whose policy allowed the names it lists; empty for the system tenant or if it lists none
  */
-public record Answer(Permissions permissions, Caller caller, String subject, String request, Instant time,
+public record AccessEvent(Permissions permissions, Caller caller, String subject, String requestId, Instant time,
     String outcome,
-    long version, String giver, Instant deadline) {}
+    long version, String policyTenant, Instant deadline) {}

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The cap on the number of scopes with limits. */
-class PartLimitsTest {
+class ScopeLimitsTest {
 
   private static Set<String> limited(String in, int count) {
     return IntStream.range(0, count).mapToObj(i -> in + i).collect(Collectors.toSet());
@@ -16,13 +16,13 @@ class PartLimitsTest {
 
   @Test
   void scopePilotCannotExhaustTenantsScopes() {
-    Set<String> full = limited("team-a/", PartLimits.MAX_IN_PART);
-    assertThat(PartLimits.full(limited("team-a/", PartLimits.MAX_IN_PART - 1), "team-a/")).isNull();
-    assertThat(PartLimits.full(full, "team-a/"))
+    Set<String> full = limited("team-a/", ScopeLimits.MAX_PER_PILOT);
+    assertThat(ScopeLimits.capacityError(limited("team-a/", ScopeLimits.MAX_PER_PILOT - 1), "team-a/")).isNull();
+    assertThat(ScopeLimits.capacityError(full, "team-a/"))
         .isEqualTo("a scope's pilot can set limits on at most 1000 nested scopes");
-    assertThat(PartLimits.full(full, "team-ab/")).isNull();
-    assertThat(PartLimits.full(full, "")).isNull();
-    assertThat(PartLimits.full(limited("", PartLimits.MAX), ""))
+    assertThat(ScopeLimits.capacityError(full, "team-ab/")).isNull();
+    assertThat(ScopeLimits.capacityError(full, "")).isNull();
+    assertThat(ScopeLimits.capacityError(limited("", ScopeLimits.MAX), ""))
         .isEqualTo("a tenant can have at most 10000 scopes with limits");
   }
 }

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entries newest first
  */
-record ProvenBackups(List<Entry> entries) {
+record VerifiedBackups(List<Entry> entries) {
 
-  static final ProvenBackups NONE = new ProvenBackups(List.of());
+  static final VerifiedBackups NONE = new VerifiedBackups(List.of());
 
   record Entry(Instant time, LogPosition position) {}
 
@@ -47,10 +47,10 @@ record ProvenBackups(List<Entry> entries) {
               + "for the backup of "
               + entries.getFirst().time;
     }
-    String proven = "verified " + current.getFirst().time;
+    String verified = "verified " + current.getFirst().time;
     return older == 0
-        ? proven
-        : proven + "; " + older + (older == 1 ? " older backup needs" : " older backups need")
+        ? verified
+        : verified + "; " + older + (older == 1 ? " older backup needs" : " older backups need")
             + " the recovery shards of an earlier root key";
   }
 

@@ -26,10 +26,10 @@ import java.util.concurrent.TimeoutException;
  * immediately; the leader finishes counts that were interrupted. Runs from construction to {@link #close()}.
  * Thread-safe.
  */
-public final class PartCounting implements AutoCloseable {
+public final class ScopeUsageTask implements AutoCloseable {
 
-  private static final Duration LOOK = Duration.ofSeconds(1);
-  private static final Duration WRITE = Duration.ofSeconds(10);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
   private final EventStore store;
   private final Writer writer;
@@ -38,12 +38,12 @@ public final class PartCounting implements AutoCloseable {
   private final RunningCounts counts;
 
   /** Starts immediately; {@code self} is this node's SPIFFE ID. */
-  public PartCounting(EventStore store, RaftNode raft, Writer writer, String self) {
+  public ScopeUsageTask(EventStore store, RaftNode raft, Writer writer, String self) {
     this.store = store;
     this.writer = writer;
     this.counts = new RunningCounts(store.scopes()::count);
     this.self = new Caller(self, "a part of the tenant has limits", "");
-    this.running = PeriodicTask.every("part-counting", LOOK, this::countAll)
+    this.running = PeriodicTask.every("part-counting", POLL_INTERVAL, this::countAll)
         .when(RunCondition.ofLeaderWithKeys(store, raft)).asHeavy().start();
   }
 
@@ -53,21 +53,21 @@ public final class PartCounting implements AutoCloseable {
    * @throws TimeoutException if the deadline passes first; the leader finishes the count
    */
   void count(int tenant, String folder, Instant deadline) throws Exception {
-    Optional<TenantScopes.ScopeId> place = store.scopes().id(tenant, folder)
+    Optional<TenantScopes.ScopeId> scope = store.scopes().id(tenant, folder)
         .filter(store.scopes().uncounted()::contains);
-    if (place.isPresent()) {
-      write(place.get(), Await.on(counts.of(place.get()), deadline));
+    if (scope.isPresent()) {
+      write(scope.get(), Await.on(counts.of(scope.get()), deadline));
     }
   }
 
   /** A failure on one scope does not stop the others from being counted. */
   private void countAll() throws Exception {
     List<Exception> failures = new ArrayList<>();
-    for (TenantScopes.ScopeId place : store.scopes().uncounted()) {
-      Tenant tenant = store.state().tenants().get(place.tenant());
+    for (TenantScopes.ScopeId scope : store.scopes().uncounted()) {
+      Tenant tenant = store.state().tenants().get(scope.tenant());
       if (tenant != null && tenant.state() == Tenant.State.ACTIVE) {
         try {
-          write(place, store.scopes().count(place));
+          write(scope, store.scopes().count(scope));
         } catch (RuntimeException | RefusedException e) {
           failures.add(e);
         }
@@ -78,19 +78,19 @@ public final class PartCounting implements AutoCloseable {
     }
   }
 
-  private void write(TenantScopes.ScopeId place, Optional<Mutation> mutation) throws Exception {
+  private void write(TenantScopes.ScopeId scope, Optional<Mutation> mutation) throws Exception {
     if (mutation.isPresent()) {
       // Counting many secrets may take longer than a write.
-      Instant deadline = Instant.now().plus(WRITE);
-      Await.on(store.log().await(write(place, mutation.get(), deadline)), deadline);
+      Instant deadline = Instant.now().plus(WRITE_TIMEOUT);
+      Await.on(store.log().await(write(scope, mutation.get(), deadline)), deadline);
     }
   }
 
   /** Returns a sequence number at which the scope is counted. */
-  private long write(TenantScopes.ScopeId place, Mutation mutation, Instant deadline) throws Exception {
+  private long write(TenantScopes.ScopeId scope, Mutation mutation, Instant deadline) throws Exception {
     try {
       return writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
-          _ -> new Writer.Authorized(place.tenant(), self)).sequence();
+          _ -> new Writer.Authorized(scope.tenant(), self)).sequence();
     } catch (RefusedException e) {
       if (e.refusal() instanceof Refusal.NothingNew) {
         // Another node finished first.

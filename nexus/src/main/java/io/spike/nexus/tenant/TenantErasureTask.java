@@ -21,10 +21,10 @@ import java.util.function.Supplier;
  * On an unsealed leader, removes erased tenants' keys and then their payloads in small steps, and records in the log
  * when no node's files contain them. Runs from construction to {@link #close()}.
  */
-public final class TenantErasing implements AutoCloseable {
+public final class TenantErasureTask implements AutoCloseable {
 
-  private static final Duration LOOK = Duration.ofSeconds(1);
-  private static final Duration STEP = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(5);
 
   private final EventStore store;
   private final Writer writer;
@@ -33,36 +33,36 @@ public final class TenantErasing implements AutoCloseable {
   private final RunningTask running;
 
   /** Starts immediately; {@code members} names all nodes, and {@code self} is this node's SPIFFE ID. */
-  public TenantErasing(EventStore store, RaftNode raft, Writer writer, Supplier<Collection<String>> members,
+  public TenantErasureTask(EventStore store, RaftNode raft, Writer writer, Supplier<Collection<String>> members,
       String self) {
     this.store = store;
     this.writer = writer;
     this.members = members;
     this.self = new Caller(self, "the tenant was erased", "");
-    this.running = PeriodicTask.every("tenant-erasure", LOOK, this::look)
+    this.running = PeriodicTask.every("tenant-erasure", POLL_INTERVAL, this::tick)
         .when(RunCondition.ofLeaderWithKeys(store, raft)).start();
   }
 
-  private void look() throws Exception {
+  private void tick() throws Exception {
     for (Tenant tenant : store.tenantErasure().unfinished()) {
-      while (take(store.tenantErasure().next(now(tenant), self))) {
+      while (commit(store.tenantErasure().next(current(tenant), self))) {
         // The next step depends on this one's result.
         Thread.onSpinWait();
       }
-      take(store.tenantErasure().certificate(now(tenant), self, members.get()));
+      commit(store.tenantErasure().certificate(current(tenant), self, members.get()));
     }
   }
 
-  private Tenant now(Tenant tenant) {
+  private Tenant current(Tenant tenant) {
     return Objects.requireNonNull(store.state().tenants().get(tenant.number()));
   }
 
   /** Whether there was a step, and it was taken. */
-  private boolean take(Optional<byte[]> step) throws Exception {
+  private boolean commit(Optional<byte[]> step) throws Exception {
     if (step.isEmpty()) {
       return false;
     }
-    Outcome outcome = writer.control(step::get, Instant.now().plus(STEP));
+    Outcome outcome = writer.control(step::get, Instant.now().plus(STEP_TIMEOUT));
     if (outcome instanceof Outcome.Refused refused) {
       throw new IOException("a tenant erasure step was rejected: " + refused.refusal());
     }

@@ -18,10 +18,10 @@ import org.slf4j.LoggerFactory;
  * Passes the root key from the node that restored it to sealed nodes, over the peer stream, where both sides
  * authenticate as Nexus nodes of this cluster. The receiver verifies the key-check value. Thread-safe.
  */
-final class KeyHandover {
+final class RootKeyTransfer {
 
-  private static final Logger LOG = LoggerFactory.getLogger(KeyHandover.class);
-  private static final Duration ASK_PEERS = Duration.ofMillis(500);
+  private static final Logger LOG = LoggerFactory.getLogger(RootKeyTransfer.class);
+  private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
   /** Long enough to load a million secret names. */
   private static final Duration TAKE = Duration.ofSeconds(20);
   private static final Duration APPLY = Duration.ofSeconds(10);
@@ -29,7 +29,7 @@ final class KeyHandover {
   private final EventStore store;
   private final RaftNode raft;
 
-  KeyHandover(EventStore store, RaftNode raft) {
+  RootKeyTransfer(EventStore store, RaftNode raft) {
     this.store = store;
     this.raft = raft;
   }
@@ -38,14 +38,14 @@ final class KeyHandover {
    * Sends the key to every responding node that lacks it. Returns true if all members hold it, or this node no longer
    * does.
    */
-  boolean pass() throws InterruptedException {
+  boolean sendToAll() throws InterruptedException {
     try {
-      List<PeerReport> peers = Await.on(raft.peers(ASK_PEERS), Instant.now().plus(ASK_PEERS).plus(ASK_PEERS));
+      List<PeerReport> peers = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
       boolean all = true;
       for (PeerReport peer : peers) {
         boolean holds = peer.id().equals(raft.status().self())
             || peer.reachable() && NodeStatus.decode(peer.status()).holdsKey();
-        all &= holds || peer.reachable() && give(peer.id());
+        all &= holds || peer.reachable() && send(peer.id());
       }
       return all;
     } catch (InterruptedException e) {
@@ -59,16 +59,16 @@ final class KeyHandover {
   }
 
   /** A failure on one node does not stop the others. */
-  private boolean give(String peer) throws InterruptedException {
+  private boolean send(String peer) throws InterruptedException {
     byte[] task;
     try (SecretBytes key = store.keys().rootKey().duplicate()) {
-      task = new SealTask.TakeKey(store.state().sequence(), key).encode();
+      task = new SealTask.InstallKey(store.state().sequence(), key).encode();
     }
     try {
-      byte[] answer = Await.on(raft.runTask(peer, task, TAKE), Instant.now().plus(TAKE).plus(ASK_PEERS));
-      boolean taken = answer.length == 1 && answer[0] == 1;
-      LOG.info("node {} {} the root key", peer, taken ? "has" : "did not accept");
-      return taken;
+      byte[] response = Await.on(raft.runTask(peer, task, TAKE), Instant.now().plus(TAKE).plus(PEER_TIMEOUT));
+      boolean accepted = response.length == 1 && response[0] == 1;
+      LOG.info("node {} {} the root key", peer, accepted ? "has" : "did not accept");
+      return accepted;
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -80,11 +80,11 @@ final class KeyHandover {
   }
 
   /** Unseals this node with a key from a peer, and closes the key. */
-  byte[] take(SealTask.TakeKey task) {
+  byte[] receive(SealTask.InstallKey task) {
     try (SecretBytes key = task.key()) {
       Await.on(store.log().await(task.sequence()), Instant.now().plus(APPLY));
-      boolean taken = store.state().cluster() != null && store.unsealing().unseal(key.duplicate());
-      return new byte[]{(byte) (taken ? 1 : 0)};
+      boolean accepted = store.state().cluster() != null && store.unsealing().unseal(key.duplicate());
+      return new byte[]{(byte) (accepted ? 1 : 0)};
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new byte[1];

@@ -8,10 +8,10 @@ package io.spike.nexus.journal;
  * @param encrypted not copied
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record Waiting(int tenant, long start, long number, byte[] encrypted) {
+public record PendingRecord(int tenant, long start, long number, byte[] encrypted) {
 
   /** Whether this one comes next after {@code other}, both of one tenant. */
-  boolean follows(Waiting other) {
+  boolean follows(PendingRecord other) {
     return start == other.start && number == other.number + 1;
   }
 

@@ -22,25 +22,25 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The limits and usage of scopes within tenants. Thread-safe. */
-public final class PartLimits {
+public final class ScopeLimits {
 
   /** The maximum scopes with limits per tenant; one response lists them all. */
   static final int MAX = 10_000;
   /** The maximum that a scope's pilot may give limits to, leaving some for the rest of the tenant. */
-  static final int MAX_IN_PART = 1000;
+  static final int MAX_PER_PILOT = 1000;
 
   private final EventStore store;
   private final Tenants tenants;
   private final Reader reader;
   private final Writer writer;
-  private final PartCounting counting;
+  private final ScopeUsageTask usageTask;
 
-  public PartLimits(EventStore store, Tenants tenants, Reader reader, Writer writer, PartCounting counting) {
+  public ScopeLimits(EventStore store, Tenants tenants, Reader reader, Writer writer, ScopeUsageTask usageTask) {
     this.store = store;
     this.tenants = tenants;
     this.reader = reader;
     this.writer = writer;
-    this.counting = counting;
+    this.usageTask = usageTask;
   }
 
   /**
@@ -52,27 +52,27 @@ public final class PartLimits {
       throws Exception {
     call.permissions().requireWithin("tenants/" + tenant + "/" + folder);
     int number = tenants.existing(call, tenant);
-    call.permissions().on(store.state());
+    call.permissions().authorize(store.state());
     requireKeys(store.state(), number);
     Set<String> limited = limited(store.scopes().of(number)).keySet();
-    String full = limited.contains(folder)
+    String error = limited.contains(folder)
         ? null
-        : full(limited, call.principal().scope().map(Scope::inner).orElse(""));
-    if (full != null) {
-      throw Failure.badRequest(full);
+        : capacityError(limited, call.principal().scope().map(Scope::prefixInTenant).orElse(""));
+    if (error != null) {
+      throw Failure.badRequest(error);
     }
     Result<Long> written = writer.write(call, number,
         Mutation.of(folder, new ScopeLimited(ScopeLimited.AT_PATH, limits)));
     Await.on(store.log().await(written.position().sequence()), call.deadline());
-    counting.count(number, folder, call.deadline());
+    usageTask.count(number, folder, call.deadline());
     return new Result<>(store.scopes().find(number, folder).orElseThrow(), store.state().position());
   }
 
   /** The limits of the scopes that have any, by folder. */
-  public static SortedMap<String, TenantSettings> limited(List<StoredScopes.Scope> parts) {
+  public static SortedMap<String, TenantSettings> limited(List<StoredScopes.Scope> scopes) {
     SortedMap<String, TenantSettings> limited = new TreeMap<>();
-    parts.stream().filter(part -> !part.limits().values().isEmpty())
-        .forEach(part -> limited.put(part.folder(), part.limits()));
+    scopes.stream().filter(scope -> !scope.limits().values().isEmpty())
+        .forEach(scope -> limited.put(scope.folder(), scope.limits()));
     return limited;
   }
 
@@ -82,12 +82,12 @@ public final class PartLimits {
    * @param limited the folders that have limits
    * @param own the prefix of the caller's folders; empty for the whole tenant
    */
-  public static @Nullable String full(Set<String> limited, String own) {
+  public static @Nullable String capacityError(Set<String> limited, String own) {
     if (limited.size() >= MAX) {
       return "a tenant can have at most " + MAX + " scopes with limits";
     }
-    return !own.isEmpty() && limited.stream().filter(folder -> folder.startsWith(own)).count() >= MAX_IN_PART
-        ? "a scope's pilot can set limits on at most " + MAX_IN_PART + " nested scopes"
+    return !own.isEmpty() && limited.stream().filter(folder -> folder.startsWith(own)).count() >= MAX_PER_PILOT
+        ? "a scope's pilot can set limits on at most " + MAX_PER_PILOT + " nested scopes"
         : null;
   }
 
