@@ -4,7 +4,7 @@ package io.spike.api;
  * A risk in an issuer's definition, or a restriction that the server applies to it.
  *
  * @param issuer the issuer's name
- * @param rule {@code open-to-strangers}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login} or {@code
+ * @param rule {@code open-to-outsiders}, {@code no-bound-claim}, {@code unverified-email}, {@code restricted-login} or {@code
  *     several-providers}
  * @param text the cause and the remedy
  */
@@ -12,7 +12,7 @@ package io.spike.api;
 public record IssuerWarning(String issuer, String rule, String text) {
 
   /** A role of a public service binds no claim that names an owner. */
-  public static final String OPEN_TO_STRANGERS = "open-to-strangers";
+  public static final String OPEN_TO_OUTSIDERS = "open-to-outsiders";
   /** A role accepts every JWT of the issuer. */
   public static final String NO_BOUND_CLAIM = "no-bound-claim";
   /** A role relies on {@code email} without requiring {@code email_verified}. */

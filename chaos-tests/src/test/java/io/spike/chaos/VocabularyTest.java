@@ -23,8 +23,8 @@ class VocabularyTest {
       + "|for good|strangers?|judge[sd]?|unopenable|believe[sd]?)\\b");
   /** Text that cannot change. */
   private static final List<String> ALLOWED = List.of(
-      // An operation name in proofs, a flag, and a rule name that API clients match.
-      "payloads encrypted anew", "--patience", "open-to-strangers", "OPEN_TO_STRANGERS",
+      // An operation name in proofs, the constant from which it is derived, and a flag.
+      "payloads encrypted anew", "PAYLOADS_ENCRYPTED_ANEW", "--patience",
       // Released methods of the identity module, and the uses of the record component MtlsServer.Settings.strangers.
       "parametersForStrangers", "withStrangers", "settings.strangers", "@param strangers", "boolean strangers",
       ", strangers);");

@@ -200,11 +200,11 @@ class TenantCommandsTest {
     assertThat(warned.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(warned.out()).containsPattern("issuer-unverified-email +login +1 +warn +sso");
 
-    nexus.respond(list, 200, warning.formatted("open-to-strangers"));
+    nexus.respond(list, 200, warning.formatted("open-to-outsiders"));
     assertThat(shell.run("tenancy check").exitCode()).isEqualTo(ExitCode.CHANGES);
 
     nexus.respond("/v1/tenants?action=list", 200, ACME);
-    assertThat(shell.run("tenancy check").out()).containsPattern("issuer-open-to-strangers .* fail +sso, sso of acme");
+    assertThat(shell.run("tenancy check").out()).containsPattern("issuer-open-to-outsiders .* fail +sso, sso of acme");
 
     nexus.respond(list, 200, "{'issuers':[{'name':'sso','issuer':'i','audiences':[]}]}")
         .respond(list + " {'tenant':'acme'}", 423, "{'err':'tenant_sealed'}");

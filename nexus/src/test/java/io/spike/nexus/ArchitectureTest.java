@@ -82,7 +82,7 @@ class ArchitectureTest {
   static final ArchRule ONLY_THE_PIPELINE_CALLS_AUDIT = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
       .should().callMethod(Audit.class, "denied", DeniedException.class, String.class, Instant.class)
       .orShould().callMethod(Audit.class, "allowed", Access.class, String.class)
-      .orShould().callMethod(Audit.class, "answered", AccessEvent.class);
+      .orShould().callMethod(Audit.class, "recordAccess", AccessEvent.class);
 
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest

@@ -80,10 +80,10 @@ class Invariant10CurrentPermissionsIT {
   /**
    * Allows the first attempt while the tenant is created concurrently, and delegates later attempts to {@code then}.
    */
-  private Writer.Judge racingWithTenantCreation(NexusNode node, String tenant, Writer.Judge then) {
+  private Writer.WriteAuthorizer racingWithTenantCreation(NexusNode node, String tenant, Writer.WriteAuthorizer then) {
     return view -> {
       authorizedOn.add(view);
-      return authorizedOn.size() == 1 ? new Writer.Authorized(create(node, tenant), ALICE) : then.on(view);
+      return authorizedOn.size() == 1 ? new Writer.Authorized(create(node, tenant), ALICE) : then.authorize(view);
     };
   }
 
@@ -128,7 +128,7 @@ class Invariant10CurrentPermissionsIT {
     NexusNode node = node(cluster, leads);
     String name = "late-" + leads;
     assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), deadline(), view -> {
-      Writer.Authorized authorized = racingWithTenantCreation(node, name, FAIL_IF_CALLED).on(view);
+      Writer.Authorized authorized = racingWithTenantCreation(node, name, FAIL_IF_CALLED).authorize(view);
       clockAhead.set(Duration.ofHours(1));
       return authorized;
     })).isInstanceOf(TimeoutException.class).hasMessage("timed out while re-authorizing the write");
@@ -136,7 +136,7 @@ class Invariant10CurrentPermissionsIT {
     assertNothingWritten(cluster, name);
   }
 
-  private static final Writer.Judge FAIL_IF_CALLED = _ -> {
+  private static final Writer.WriteAuthorizer FAIL_IF_CALLED = _ -> {
     throw new AssertionError("authorized again after the deadline");
   };
 

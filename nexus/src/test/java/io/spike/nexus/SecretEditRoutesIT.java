@@ -230,7 +230,7 @@ class SecretEditRoutesIT {
     do {
       Call call = new Call(new Permissions(authorizer, access, ""), "id", ReadMode.DEFAULT,
           Instant.now().plusSeconds(9));
-      SecretNames.Page page = names.find(call, new SecretNames.Wanted("canary", true, "", false, after, 10)).value();
+      SecretNames.Page page = names.find(call, new SecretNames.Query("canary", true, "", false, after, 10)).value();
       assertThat(page.names()).isEmpty();
       assertThat(page.next()).doesNotContain("canary");
       after = page.next();
@@ -259,7 +259,7 @@ class SecretEditRoutesIT {
     String after = "";
     for (List<String> expected : List.of(List.of("earlier/b"), List.of("earlier/e"), List.<String>of())) {
       Call call = new Call(new Permissions(authorizer, access, ""), "id", mode, Instant.now().plusSeconds(9));
-      SecretNames.Page page = names.find(call, new SecretNames.Wanted("earlier/", true, "", false, after, 10)).value();
+      SecretNames.Page page = names.find(call, new SecretNames.Query("earlier/", true, "", false, after, 10)).value();
       assertThat(page.names()).map(SecretNames.Name::path).isEqualTo(expected);
       after = page.next();
     }

@@ -28,7 +28,7 @@ final class IssuerChecks {
     checks.fetch(client, "");
     tenants.forEach(tenant -> checks.fetch(client, tenant.name()));
     return List.of(
-        new CheckResult("issuer-open-to-strangers", CATEGORY, 1, checks.issuers(IssuerWarning.OPEN_TO_STRANGERS),
+        new CheckResult("issuer-open-to-outsiders", CATEGORY, 1, checks.issuers(IssuerWarning.OPEN_TO_OUTSIDERS),
             "bind a claim that names your organization with 'spike auth issuer update'" + DETAILS),
         advisory("issuer-without-bound-claim", checks.issuers(IssuerWarning.NO_BOUND_CLAIM),
             "unless only your organization uses the issuer, bind a claim" + DETAILS),

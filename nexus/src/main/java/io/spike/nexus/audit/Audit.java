@@ -63,7 +63,7 @@ public final class Audit {
    * Returns once the access record is certain to reach the log, if there is one. If this throws, the response must not
    * be sent.
    */
-  public void answered(AccessEvent event) throws Exception {
+  public void recordAccess(AccessEvent event) throws Exception {
     accessLog.append(event);
   }
 }

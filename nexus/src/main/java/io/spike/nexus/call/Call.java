@@ -98,7 +98,7 @@ public final class Call {
   }
 
   /** Attributes the request to {@code tenant}, which must be serving, and counts it once against the rate limit. */
-  public void asks(Tenant tenant) throws TenantClosedException, Failure {
+  public void requireTenantAccess(Tenant tenant) throws TenantClosedException, Failure {
     TenantClosedException.requireServing(tenant.state());
     if (!counted) {
       rates.take(tenant);

@@ -53,7 +53,7 @@ final class Failures {
         case REASON -> Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, Failure.DENIED_BECAUSE + e.caller().policy());
       };
       case TenantClosedException e -> closed(e.state());
-      case RefusedException e -> of(e.refusal(), e.part());
+      case RefusedException e -> of(e.refusal(), e.scope());
       case PositionException e -> of(e);
       case SealedException _ -> Failure.notReady(Reason.SEALED, "this node is sealed");
       // A write may have committed before the store was closed.
@@ -65,7 +65,7 @@ final class Failures {
     };
   }
 
-  private static String message(Refusal.LimitReached e, String part) {
+  private static String message(Refusal.LimitReached e, String scope) {
     String what = switch (TenantSetting.of(e.limit())) {
       case MAX_SECRETS -> "secrets";
       case MAX_VERSIONS -> "secret versions";
@@ -73,7 +73,7 @@ final class Failures {
       case MAX_POLICIES -> "policies";
       default -> "";
     };
-    String whose = part.isEmpty() ? "the tenant" : "scope " + part;
+    String whose = scope.isEmpty() ? "the tenant" : "scope " + scope;
     return what.isEmpty()
         ? whose + " limits a value to " + e.max() + " bytes, but the size of this value is " + e.use()
         : whose + " has reached its limit on " + what + ": the limit is " + e.max() + " and current usage is "
@@ -116,7 +116,7 @@ final class Failures {
    * A request ID reused for a different request is a 409, like a failed check-and-set, which no client retries. A 400
    * would imply a malformed request.
    */
-  private static Failure of(Refusal refusal, String part) {
+  private static Failure of(Refusal refusal, String scope) {
     return switch (refusal) {
       case Refusal.SecretUnknown _ -> Failure.notFound("there is no such secret");
       case Refusal.NothingRestored _ ->
@@ -127,7 +127,7 @@ final class Failures {
       case Refusal.TenantSuspended _ -> closed(Tenant.State.SUSPENDED);
       case Refusal.TenantSealed _ -> closed(Tenant.State.SEALED);
       case Refusal.TenantErased _ -> closed(Tenant.State.ERASED);
-      case Refusal.LimitReached e -> Failure.of(ErrorCode.TENANT_LIMIT_REACHED, message(e, part));
+      case Refusal.LimitReached e -> Failure.of(ErrorCode.TENANT_LIMIT_REACHED, message(e, scope));
       case Refusal.VersionConflict(long actual) -> Failure.conflict(actual);
       case Refusal.RequestReused _ -> Failure.REQUEST_REUSED;
       case Refusal.ClusterSealed _ ->

@@ -55,8 +55,8 @@ final class FairQueue {
   private int underWay;
   /** The last active tenant, when it was active, and when any other tenant was. */
   private String last = "";
-  private long lastAsked;
-  private long otherAsked;
+  private long lastRequestTime;
+  private long otherRequestTime;
 
   /**
    * @param room the maximum number of running and waiting requests
@@ -65,8 +65,8 @@ final class FairQueue {
   FairQueue(int room, LongSupplier clock) {
     this.room = room;
     this.clock = clock;
-    this.lastAsked = clock.getAsLong() - MEMORY.toNanos();
-    this.otherAsked = lastAsked;
+    this.lastRequestTime = clock.getAsLong() - MEMORY.toNanos();
+    this.otherRequestTime = lastRequestTime;
   }
 
   /** One tenant's queue. */
@@ -137,7 +137,7 @@ final class FairQueue {
    * @param tenant the tenant's name; empty for requests without one
    * @throws Failure if the tenant has so many waiting that it would crowd out others
    */
-  Ticket ask(String tenant) throws Failure {
+  Ticket enqueue(String tenant) throws Failure {
     lock.lock();
     try {
       Line line = lines.getOrDefault(tenant, new Line(tenant));
@@ -164,10 +164,10 @@ final class FairQueue {
 
   private void remember(String tenant) {
     if (!tenant.equals(last)) {
-      otherAsked = lastAsked;
+      otherRequestTime = lastRequestTime;
       last = tenant;
     }
-    lastAsked = clock.getAsLong();
+    lastRequestTime = clock.getAsLong();
   }
 
   private void goOn() {
@@ -200,7 +200,7 @@ final class FairQueue {
   }
 
   private int max(Line line, long now) {
-    long others = line.tenant.equals(last) ? otherAsked : lastAsked;
+    long others = line.tenant.equals(last) ? otherRequestTime : lastRequestTime;
     return now - others < MEMORY.toNanos() ? SHARE : MAX;
   }
 

@@ -46,10 +46,10 @@ public record HttpResponse(int status, String contentType, byte[] body, @Nullabl
     return new HttpResponse(status, contentType, body, streamed, position, reason, why, sentence, null);
   }
 
-  /** Returns a copy whose audit record and headers report {@code told}. */
-  HttpResponse because(Failure told) {
-    return new HttpResponse(status, contentType, body, streamed, position, told.reason(), told.code().wire(),
-        told.message(), told);
+  /** Returns a copy whose audit record and headers report {@code failure}. */
+  HttpResponse because(Failure failure) {
+    return new HttpResponse(status, contentType, body, streamed, position, failure.reason(), failure.code().wire(),
+        failure.message(), failure);
   }
 
   /** Releases a body that will not be sent. */

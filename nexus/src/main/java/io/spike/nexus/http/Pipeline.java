@@ -52,33 +52,33 @@ final class Pipeline {
   }
 
   /** Never throws, unless an {@link Error} prevents any response. */
-  <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestContext notes) {
-    return RequestScope.run(() -> dispatch(api, match, in, id, deadline, notes));
+  <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestContext context) {
+    return RequestScope.run(() -> dispatch(api, match, in, id, deadline, context));
   }
 
   private <Q> HttpResponse dispatch(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline,
-      RequestContext notes) {
+      RequestContext context) {
     Match.Resolver resolver = match.resolver();
     if (resolver != null) {
-      return resolved(api, match.route(), resolver, in, id, deadline, notes);
+      return resolved(api, match.route(), resolver, in, id, deadline, context);
     }
-    HttpResponse answer = answer(api, match, in, id, deadline, notes);
-    return notes.areForTheLog() ? recorded(api, match.route(), notes, answer, deadline) : answer;
+    HttpResponse response = execute(api, match, in, id, deadline, context);
+    return context.needsAccessRecord() ? recorded(api, match.route(), context, response, deadline) : response;
   }
 
   /** Authenticates first, so that the response tells an unauthenticated caller nothing about the state that selects the route. */
   private HttpResponse resolved(Api api, Route<?> provisional, Match.Resolver resolver, HttpRequest in, RequestId id,
-      Instant deadline, RequestContext notes) {
-    notes.asks(provisional.operation());
+      Instant deadline, RequestContext context) {
+    context.setOperation(provisional.operation());
     Match<?> match;
     try {
       Credential caller = authenticate(api, provisional, provisional.operation().word(), in);
       match = authenticatedAs(caller, resolver.resolve(authorizer.principal(caller), deadline));
     } catch (Throwable e) {
       RequestBodies.discard(in);
-      return rejected(api, provisional, e, in, id, deadline, notes);
+      return rejected(api, provisional, e, in, id, deadline, context);
     }
-    return dispatch(api, match, in, id, deadline, notes);
+    return dispatch(api, match, in, id, deadline, context);
   }
 
   private static <Q> Match<Q> authenticatedAs(Credential caller, Match<Q> match) {
@@ -86,30 +86,30 @@ final class Pipeline {
   }
 
   /** A response that cannot be audited is not sent. */
-  private HttpResponse recorded(Api api, Route<?> route, RequestContext notes, HttpResponse answer, Instant deadline) {
+  private HttpResponse recorded(Api api, Route<?> route, RequestContext context, HttpResponse response, Instant deadline) {
     // A streamed request may have run long, so it gets a new deadline.
-    Optional<AccessEvent> record = notes.answer(answer, route.streamed() ? Call.deadlineFromNow() : deadline);
+    Optional<AccessEvent> record = context.accessEvent(response, route.streamed() ? Call.deadlineFromNow() : deadline);
     if (record.isEmpty()) {
-      return answer;
+      return response;
     }
     try {
-      audit.answered(record.get());
-      return answer;
+      audit.recordAccess(record.get());
+      return response;
     } catch (Throwable e) {
-      answer.abandon();
+      response.abandon();
       return failed(api, route, e);
     }
   }
 
-  private <Q> HttpResponse answer(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline,
-      RequestContext notes) {
+  private <Q> HttpResponse execute(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline,
+      RequestContext context) {
     Route<Q> route = match.route();
-    notes.asks(route.operation());
+    context.setOperation(route.operation());
     try {
-      authorizeBeforeBody(api, route, in, deadline, notes);
+      authorizeBeforeBody(api, route, in, deadline, context);
       Q request = route.source().of(in, match.variables());
       try {
-        return authorized(api, route, request, in, id, deadline, notes);
+        return authorized(api, route, request, in, id, deadline, context);
       } finally {
         if (route.streamed()) {
           RequestBodies.discard(in);
@@ -119,35 +119,35 @@ final class Pipeline {
       }
     } catch (Throwable e) {
       // An Error, such as a stack overflow, fails only this request.
-      return rejected(api, route, e, in, id, deadline, notes);
+      return rejected(api, route, e, in, id, deadline, context);
     }
   }
 
   private HttpResponse rejected(Api api, Route<?> route, Throwable thrown, HttpRequest in, RequestId id,
-      Instant deadline, RequestContext notes) {
+      Instant deadline, RequestContext context) {
     if (thrown instanceof DeniedException e) {
-      notes.deniedBecause(String.valueOf(e.getMessage()));
+      context.setDenialReason(String.valueOf(e.getMessage()));
       return denied(api, route, e, e, id, deadline);
     }
     if (thrown instanceof RejectedCredentialException e) {
-      notes.aboutUnlessKnown(e.resource());
-      DeniedException denial = permissions(e.caller(), route, e.resource(), in, notes)
+      context.setSubjectIfAbsent(e.resource());
+      DeniedException denial = permissions(e.caller(), route, e.resource(), in, context)
           .denial(String.valueOf(e.getMessage()));
-      notes.deniedBecause(String.valueOf(denial.getMessage()));
+      context.setDenialReason(String.valueOf(denial.getMessage()));
       return e.isRecorded() ? denied(api, route, denial, e.response(), id, deadline) : failed(api, route, e.response());
     }
     return failed(api, route, thrown);
   }
 
-  private void authorizeBeforeBody(Api api, Route<?> route, HttpRequest in, Instant deadline, RequestContext notes)
+  private void authorizeBeforeBody(Api api, Route<?> route, HttpRequest in, Instant deadline, RequestContext context)
       throws Exception {
     String resource = route.authorizedFirst();
     if (resource == null) {
       return;
     }
-    notes.about(resource);
+    context.setSubject(resource);
     try {
-      authorize(permissions(authenticate(api, route, resource, in), route, resource, in, notes), deadline);
+      authorize(permissions(authenticate(api, route, resource, in), route, resource, in, context), deadline);
     } catch (Exception e) {
       RequestBodies.discard(in);
       throw e;
@@ -163,33 +163,33 @@ final class Pipeline {
   }
 
   private Permissions permissions(Credential caller, Route<?> route, String resource, HttpRequest in,
-      RequestContext notes) {
+      RequestContext context) {
     Access access = new Access(authorizer.principal(caller), route.operation(), resource);
     String presenter = caller.method() == Credential.Method.CERTIFICATE
         ? ""
         : Authenticator.certificate(in).map(Credential::id).filter(peer -> !peer.equals(caller.id()))
             .map(SpiffeId::toString).orElse("");
-    notes.judges(access, presenter);
+    context.setAccess(access, presenter);
     Permissions permissions = new Permissions(authorizer, access, in.address());
     return presenter.isEmpty() ? permissions : permissions.presentedBy(presenter);
   }
 
   private <Q> HttpResponse authorized(Api api, Route<Q> route, Q request, HttpRequest in, RequestId id,
-      Instant deadline, RequestContext notes) throws Exception {
-    notes.about(route.subject().apply(request));
+      Instant deadline, RequestContext context) throws Exception {
+    context.setSubject(route.subject().apply(request));
     String resource = route.resource().apply(request);
     Function<Q, Optional<Credential>> own = route.credential();
     Credential credential = own == null
         ? authenticate(api, route, resource, in)
         : own.apply(request).or(() -> Authenticator.certificate(in)).orElse(Credential.ANONYMOUS);
-    Permissions permissions = permissions(credential, route, resource, in, notes);
+    Permissions permissions = permissions(credential, route, resource, in, context);
     try {
-      notes.allowed(permissions, authorize(permissions, deadline));
+      context.setAllowed(permissions, authorize(permissions, deadline));
     } catch (TenantClosedException e) {
       // Auditors must see who tried while it was suspended or sealed. An erased tenant's paths must not return to the log.
       if (e.state() != Tenant.State.ERASED) {
         try {
-          notes.allowed(permissions, permissions.ignoringTenantState());
+          context.setAllowed(permissions, permissions.ignoringTenantState());
         } catch (DeniedException _) {
           // The token's own tenant is sealed, and with it the policies that would allow the request.
           throw new RejectedCredentialException(credential, resource, "the token's tenant is sealed", Failures.of(e));
@@ -209,7 +209,7 @@ final class Pipeline {
     }
     Call call = new Call(permissions, id.value(), api.mode(route.operation(), in), deadline, throttle,
         denial -> audit.denied(denial, id.value(), Call.deadlineFromNow()));
-    notes.goesOnAs(call);
+    context.setCall(call);
     return throttle.run(call, () -> route.handler().handle(call, request));
   }
 

@@ -23,8 +23,8 @@ final class RequestContext {
   private static final int FIRST_ERROR = 400;
 
   private final RequestId id;
-  private final Instant begun = Instant.now();
-  private final long from = System.nanoTime();
+  private final Instant startTime = Instant.now();
+  private final long startNanos = System.nanoTime();
   private @Nullable Access access;
   private @Nullable Operation operation;
   private String subject = "";
@@ -40,46 +40,46 @@ final class RequestContext {
   }
 
   /** Records the caller and the access to be authorized. */
-  void judges(Access asked, String presentedBy) {
+  void setAccess(Access requested, String presentedBy) {
     presenter = presentedBy;
-    access = asked;
+    access = requested;
   }
 
-  void asks(Operation what) {
-    operation = what;
+  void setOperation(Operation matched) {
+    operation = matched;
   }
 
   boolean maySkipResponse() {
     return operation != null && operation.maySkipResponse();
   }
 
-  void about(String what) {
-    subject = what;
+  void setSubject(String text) {
+    subject = text;
   }
 
   /** For a request that was rejected before it had a subject. */
-  void aboutUnlessKnown(String what) {
-    subject = subject.isEmpty() ? what : subject;
+  void setSubjectIfAbsent(String text) {
+    subject = subject.isEmpty() ? text : subject;
   }
 
   /** Records that the request was allowed, and by which role or policy. */
-  void allowed(Permissions asked, Caller authorized) {
+  void setAllowed(Permissions granted, Caller authorized) {
     rule = authorized.policy();
-    permissions = asked;
+    permissions = granted;
     caller = authorized;
   }
 
   /** Records the reason for a denial, which the caller does not see. */
-  void deniedBecause(String why) {
-    denial = why;
+  void setDenialReason(String reason) {
+    denial = reason;
   }
 
-  void goesOnAs(Call made) {
-    call = made;
+  void setCall(Call started) {
+    call = started;
   }
 
   /** Whether the response needs an access record because no log entry covers it. */
-  boolean areForTheLog() {
+  boolean needsAccessRecord() {
     return call == null
         ? operation != null && operation.isRecorded()
         : !call.audit().isRecordedByEntry() && (operation != null && operation.isRecorded() || call.audit().hasDecryptedNames());
@@ -91,30 +91,30 @@ final class RequestContext {
   }
 
   /** The access record for a response; empty if the caller was denied or nothing was executed. */
-  Optional<AccessEvent> answer(HttpResponse given, Instant deadline) {
-    return permissions == null || caller == null || given.reason() != null
+  Optional<AccessEvent> accessEvent(HttpResponse response, Instant deadline) {
+    return permissions == null || caller == null || response.reason() != null
         ? Optional.empty()
         : Optional.of(
             new AccessEvent(permissions,
                 new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject,
-                id.value(), begun,
-                given.status() < FIRST_ERROR ? "" : code(given),
-                call == null || given.status() >= FIRST_ERROR ? 0 : call.audit().versionRead(), call == null ? "" : call.audit().resultTenant(),
+                id.value(), startTime,
+                response.status() < FIRST_ERROR ? "" : code(response),
+                call == null || response.status() >= FIRST_ERROR ? 0 : call.audit().versionRead(), call == null ? "" : call.audit().resultTenant(),
                 deadline));
   }
 
-  private static String code(HttpResponse given) {
-    return given.error() == null ? Integer.toString(given.status()) : given.error();
+  private static String code(HttpResponse response) {
+    return response.error() == null ? Integer.toString(response.status()) : response.error();
   }
 
   /** The audit stream line for a response; uses SPIKE's wording if no operation matched. */
-  AuditLine line(String node, HttpRequest in, String target, HttpResponse given) {
-    boolean failed = given.status() >= FIRST_ERROR;
-    String asked = operation != null ? operation.word() : given.status() == BAD_REQUEST ? FALLBACK : BLOCKED;
-    LogPosition position = given.position();
-    return new AuditLine(node, id.value(), begun, Duration.ofNanos(System.nanoTime() - from), user(in), in.address(),
-        asked, target, subject, access == null ? "" : access.tenant(), given.status(), failed ? "" : rule(),
-        failed ? error(given) : "",
+  AuditLine line(String node, HttpRequest in, String target, HttpResponse response) {
+    boolean failed = response.status() >= FIRST_ERROR;
+    String action = operation != null ? operation.word() : response.status() == BAD_REQUEST ? FALLBACK : BLOCKED;
+    LogPosition position = response.position();
+    return new AuditLine(node, id.value(), startTime, Duration.ofNanos(System.nanoTime() - startNanos), user(in), in.address(),
+        action, target, subject, access == null ? "" : access.tenant(), response.status(), failed ? "" : rule(),
+        failed ? error(response) : "",
         position == null ? "" : position.toString(), presenter, access == null ? "" : access.principal().login());
   }
 
@@ -130,9 +130,9 @@ final class RequestContext {
     }
   }
 
-  private String error(HttpResponse given) {
-    String code = code(given);
-    String why = denial.isEmpty() ? given.message() : denial;
-    return why == null ? code : code + ": " + why;
+  private String error(HttpResponse response) {
+    String code = code(response);
+    String reason = denial.isEmpty() ? response.message() : denial;
+    return reason == null ? code : code + ": " + reason;
   }
 }

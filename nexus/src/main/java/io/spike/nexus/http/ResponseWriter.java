@@ -34,11 +34,11 @@ final class ResponseWriter {
   private static final HttpField EXPIRED = new PreEncodedHttpField(HttpHeader.EXPIRES, "0");
 
   private final Response response;
-  private final HttpResponse answer;
+  private final HttpResponse result;
 
-  ResponseWriter(Response response, HttpResponse answer) {
+  ResponseWriter(Response response, HttpResponse result) {
     this.response = response;
-    this.answer = answer;
+    this.result = result;
   }
 
   /** Adds a header; anything but printable ASCII in the value becomes a question mark. */
@@ -47,23 +47,23 @@ final class ResponseWriter {
   }
 
   void write(Callback callback) {
-    response.setStatus(answer.status());
-    if (!answer.contentType().isEmpty()) {
-      header(HttpHeader.CONTENT_TYPE.asString(), answer.contentType());
+    response.setStatus(result.status());
+    if (!result.contentType().isEmpty()) {
+      header(HttpHeader.CONTENT_TYPE.asString(), result.contentType());
     }
-    if (answer.contentType().startsWith("text/")) {
+    if (result.contentType().startsWith("text/")) {
       header("X-Content-Type-Options", "nosniff");
     }
     response.getHeaders().put(NOT_STORED).put(NOT_STORED_BEFORE_HTTP_1_1).put(EXPIRED);
-    HttpResponse.Streamed streamed = answer.streamed();
+    HttpResponse.Streamed streamed = result.streamed();
     if (streamed != null && streamed.length() < 0) {
       // Streaming can block for minutes, and there are few request threads.
-      Thread.ofVirtual().name("long answer").start(() -> stream(streamed, callback));
+      Thread.ofVirtual().name("streamed response").start(() -> stream(streamed, callback));
       return;
     }
-    response.getHeaders().put(HttpHeader.CONTENT_LENGTH, answer.length());
+    response.getHeaders().put(HttpHeader.CONTENT_LENGTH, result.length());
     if (streamed == null) {
-      response.write(true, ByteBuffer.wrap(answer.body()), Callback.from(callback, () -> Crypto.wipe(answer.body())));
+      response.write(true, ByteBuffer.wrap(result.body()), Callback.from(callback, () -> Crypto.wipe(result.body())));
     } else {
       stream(streamed, callback);
     }

@@ -40,7 +40,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
   private final Pipeline pipeline;
   private final Admission admission;
   private final NodeState node;
-  private final Consumer<AuditLine> told;
+  private final Consumer<AuditLine> auditStream;
 
   /** Catches this node up with the cluster. */
   @FunctionalInterface
@@ -53,28 +53,28 @@ public final class Router extends Handler.Abstract.NonBlocking {
    * Creates a router.
    *
    * @param apis asked in order; the last handles all remaining paths
-   * @param told receives every response before it is sent; must not block
+   * @param auditStream receives every response before it is sent; must not block
    * @param confirmation run before denying an access that a newer policy might allow
    */
   public Router(List<Api> apis, Authenticator authenticator, Authorizer authorizer, Audit audit,
-      Consumer<AuditLine> told, NodeState node,
+      Consumer<AuditLine> auditStream, NodeState node,
       Confirmation confirmation) {
     this(apis, new Pipeline(authenticator, authorizer, audit, node::state, confirmation, node::notReady),
         new Admission(MemoryBudget.PROCESS), node,
-        told);
+        auditStream);
   }
 
-  private Router(List<Api> apis, Pipeline pipeline, Admission admission, NodeState node, Consumer<AuditLine> told) {
+  private Router(List<Api> apis, Pipeline pipeline, Admission admission, NodeState node, Consumer<AuditLine> auditStream) {
     this.apis = List.copyOf(apis);
     this.pipeline = pipeline;
     this.admission = admission;
     this.node = node;
-    this.told = told;
+    this.auditStream = auditStream;
   }
 
   /** A router for another port of the same node, sharing this one's limits. */
   public Router beside(List<Api> others) {
-    return new Router(others, pipeline, admission, node, told);
+    return new Router(others, pipeline, admission, node, auditStream);
   }
 
   @Override
@@ -85,11 +85,11 @@ public final class Router extends Handler.Abstract.NonBlocking {
       Match<?> match = exchange.find();
       Admission.Ticket ticket = admission
           .admit(match.route().streamed() || WITHOUT_BODY.contains(request.getMethod()) ? 0 : request.getLength());
-      Callback answered = Callback.from(ticket::close, callback);
+      Callback onResponse = Callback.from(ticket::close, callback);
       try {
-        MtlsRequest.virtualThreads(request).execute(() -> exchange.run(match, deadline, ticket, answered));
+        MtlsRequest.virtualThreads(request).execute(() -> exchange.run(match, deadline, ticket, onResponse));
       } catch (RejectedExecutionException e) {
-        answered.failed(e);
+        onResponse.failed(e);
       }
     } catch (Failure refusal) {
       exchange.refuse(refusal, callback);
@@ -104,7 +104,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
     private final JettyRequest in;
     private final Api api;
     private final RequestId id;
-    private final RequestContext notes;
+    private final RequestContext context;
 
     private Exchange(Request request, Response response, Instant deadline) {
       this.request = request;
@@ -112,7 +112,7 @@ public final class Router extends Handler.Abstract.NonBlocking {
       this.in = new JettyRequest(request, deadline);
       this.api = apiOf(in.path());
       this.id = RequestId.of(in.header(Headers.REQUEST_ID), api::newRequestId);
-      this.notes = new RequestContext(id);
+      this.context = new RequestContext(id);
     }
 
     private Match<?> find() throws Failure {
@@ -126,21 +126,21 @@ public final class Router extends Handler.Abstract.NonBlocking {
 
     private void run(Match<?> match, Instant deadline, Admission.Ticket ticket, Callback callback) {
       try (var _ = MDC.putCloseable(REQUEST, id.value())) {
-        HttpResponse answer;
+        HttpResponse result;
         try {
-          answer = admitted(pipeline.run(api, match, in, id, deadline, notes), ticket);
+          result = admitted(pipeline.run(api, match, in, id, deadline, context), ticket);
         } catch (Throwable e) {
           // Always complete the callback: the request holds its admission until then.
           callback.failed(e);
           return;
         }
-        send(answer, callback);
+        send(result, callback);
       }
     }
 
     private HttpResponse admitted(HttpResponse response, Admission.Ticket ticket) {
       try {
-        if (notes.maySkipResponse()) {
+        if (context.maySkipResponse()) {
           ticket.admitResponse(response.body().length);
         }
         return response;
@@ -152,32 +152,32 @@ public final class Router extends Handler.Abstract.NonBlocking {
 
     /** Runs on its own thread: request threads are few, and draining a slow client's body takes time. */
     private void refuse(Failure refusal, Callback callback) {
-      HttpResponse answer = api.failed(refusal).because(refusal);
+      HttpResponse result = api.failed(refusal).because(refusal);
       Thread.ofVirtual().name("refusal").start(() -> {
         try {
           RequestBodies.discard(in);
         } finally {
-          send(answer, callback);
+          send(result, callback);
         }
       });
     }
 
-    private void send(HttpResponse answer, Callback callback) {
+    private void send(HttpResponse result, Callback callback) {
       try {
-        told.accept(notes.line(node.name(), in, api.target(in), answer));
-        ResponseWriter writer = new ResponseWriter(response, answer);
-        LogPosition position = answer.position();
-        api.headers(answer,
+        auditStream.accept(context.line(node.name(), in, api.target(in), result));
+        ResponseWriter writer = new ResponseWriter(response, result);
+        LogPosition position = result.position();
+        api.headers(result,
             new Origin(node.name(), node.leader(), node.members(), id.value(),
                 position == null ? node.state().position() : position),
             writer::header);
-        if (answer.status() == TOO_MANY) {
+        if (result.status() == TOO_MANY) {
           writer.header("Retry-After", "1");
         }
         writer.write(callback);
       } catch (Throwable e) {
         try {
-          answer.abandon();
+          result.abandon();
         } finally {
           callback.failed(e);
         }

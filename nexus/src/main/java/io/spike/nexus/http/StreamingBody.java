@@ -94,10 +94,10 @@ public final class StreamingBody extends BulkInputStream {
     read.release();
   }
 
-  /** Discards the rest of the body, up to {@code most} bytes. */
-  void discard(long most) throws IOException {
+  /** Discards the rest of the body, up to {@code maxBytes} bytes. */
+  void discard(long maxBytes) throws IOException {
     begun = true;
-    for (long left = most; !ended && left > 0;) {
+    for (long left = maxBytes; !ended && left > 0;) {
       Content.Chunk now = next();
       left -= now.remaining();
       release(now);
@@ -106,20 +106,20 @@ public final class StreamingBody extends BulkInputStream {
 
   /** Unlike the JDK's version, leaves no copies in memory, because the data may be plaintext. */
   @Override
-  public byte[] readNBytes(int most) throws IOException {
-    byte[] bytes = new byte[Math.min(most, FIRST_BUFFER)];
+  public byte[] readNBytes(int maxBytes) throws IOException {
+    byte[] bytes = new byte[Math.min(maxBytes, FIRST_BUFFER)];
     int size = 0;
     boolean whole = false;
     try {
       while (true) {
         int n = read(bytes, size, bytes.length - size);
         size += Math.max(n, 0);
-        if (n < 0 || size == most) {
+        if (n < 0 || size == maxBytes) {
           whole = true;
           return size == bytes.length ? bytes : cut(bytes, size);
         }
         if (size == bytes.length) {
-          bytes = cut(bytes, Math.min(most, 4 * size));
+          bytes = cut(bytes, Math.min(maxBytes, 4 * size));
         }
       }
     } finally {

@@ -21,20 +21,20 @@ final class TenantRates {
 
   /** Admits or rejects one request; {@code now} is a {@link System#nanoTime} value. */
   void take(Tenant tenant, long now) throws Failure {
-    long most = tenant.settings().get(TenantSetting.MAX_REQUESTS);
-    if (most == 0) {
+    long maxRate = tenant.settings().get(TenantSetting.MAX_REQUESTS);
+    if (maxRate == 0) {
       return;
     }
-    long between = Math.max(1, SECOND / most);
+    long interval = Math.max(1, SECOND / maxRate);
     boolean[] taken = new boolean[1];
     next.compute(tenant.number(), (_, before) -> {
       long due = before == null || before - now < 0 ? now : before;
       taken[0] = due - now < SECOND;
-      return taken[0] ? due + between : due;
+      return taken[0] ? due + interval : due;
     });
     if (!taken[0]) {
       throw Failure.of(ErrorCode.TENANT_RATE_REACHED,
-          "rate limit exceeded: this tenant is limited to " + most + " requests per second on each node; retry later");
+          "rate limit exceeded: this tenant is limited to " + maxRate + " requests per second on each node; retry later");
     }
   }
 }

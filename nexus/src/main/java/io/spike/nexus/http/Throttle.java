@@ -21,7 +21,7 @@ final class Throttle implements Call.Rates {
     if (!call.permissions().access().operation().usesFairQueue()) {
       return handler.call();
     }
-    try (FairQueue.Ticket ticket = queue.ask(call.permissions().access().tenant())) {
+    try (FairQueue.Ticket ticket = queue.enqueue(call.permissions().access().tenant())) {
       ticket.await(call.deadline());
       return handler.call();
     }

@@ -19,9 +19,9 @@ final class IssuerWarnings {
     List<Binding> others = new ArrayList<>();
     for (Binding binding : bindings) {
       PublicService.admittingOutsiders(issuer, binding.role()).ifPresentOrElse(
-          service -> warnings.add(new IssuerWarning(issuer.name(), IssuerWarning.OPEN_TO_STRANGERS,
+          service -> warnings.add(new IssuerWarning(issuer.name(), IssuerWarning.OPEN_TO_OUTSIDERS,
               "role '" + binding.role().name()
-                  + (PublicService.disables(issuer, binding) ? "' is disabled: " : "' admits strangers: ")
+                  + (PublicService.disables(issuer, binding) ? "' is disabled: " : "' admits outsiders: ")
                   + service.advice())),
           () -> others.add(binding));
     }

@@ -71,7 +71,7 @@ public final class Issuers {
     rules.validate(draft);
     reader.confirm(call.deadline());
     int tenant = withKeys(draft.tenant());
-    call.asks(Objects.requireNonNull(store.state().tenants().get(tenant)));
+    call.requireTenantAccess(Objects.requireNonNull(store.state().tenants().get(tenant)));
     while (true) {
       IssuerHead head = store.issuers().head(tenant, draft.name());
       Issuer old = head.exists() ? registry.at(head.last()).definition() : null;

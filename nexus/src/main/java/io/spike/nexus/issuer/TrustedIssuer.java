@@ -43,7 +43,7 @@ public final class TrustedIssuer {
       subject = subject(claims);
       JwtVerifier.requireValid(signed, definition, now);
       claims.require(definition.boundClaims());
-      // Only now, so that strangers cannot probe for role names.
+      // Only now, so that outsiders cannot probe for role names.
       Binding binding = bindings.stream().filter(each -> each.role().name().equals(role)).findFirst()
           .orElseThrow(() -> new InvalidJwtException(IssuerNames.isRole(role)
               ? "the issuer has no role '" + role + "'"

@@ -78,7 +78,7 @@ public final class ReadView {
   }
 
   /** Which policy allowed an access, or which nearly matched. */
-  public Explanation explain(String caller, String path, Permission wanted) {
-    return past == null ? store.policies().explain(caller, path, wanted) : past.explain(caller, path, wanted);
+  public Explanation explain(String caller, String path, Permission permission) {
+    return past == null ? store.policies().explain(caller, path, permission) : past.explain(caller, path, permission);
   }
 }

@@ -9,13 +9,13 @@ public final class RefusedException extends Exception {
 
   private final transient Refusal refusal;
   private final long sequence;
-  private final String part;
+  private final String scope;
 
-  RefusedException(Refusal refusal, long sequence, String part) {
+  RefusedException(Refusal refusal, long sequence, String scope) {
     super(refusal.toString(), null, false, false);
     this.refusal = refusal;
     this.sequence = sequence;
-    this.part = part;
+    this.scope = scope;
   }
 
   public Refusal refusal() {
@@ -28,7 +28,7 @@ public final class RefusedException extends Exception {
   }
 
   /** The folder of the scope whose limit was reached; empty if none. */
-  public String part() {
-    return part;
+  public String scope() {
+    return scope;
   }
 }

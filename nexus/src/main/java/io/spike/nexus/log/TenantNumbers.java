@@ -18,7 +18,7 @@ final class TenantNumbers {
   /** Incremented when a creation in flight fails: the numbers after it leave a gap and are rejected. */
   private long round;
 
-  private record Sent(long round, CompletableFuture<byte[]> answer) {}
+  private record Sent(long round, CompletableFuture<byte[]> response) {}
 
   /** @param largest the largest number taken, as far as this node knows */
   TenantNumbers(IntSupplier largest) {
@@ -36,7 +36,7 @@ final class TenantNumbers {
     @Nullable
     Outcome outcome = null;
     try {
-      outcome = Outcome.decode(Await.on(sent.answer));
+      outcome = Outcome.decode(Await.on(sent.response));
       return outcome;
     } finally {
       if (!(outcome instanceof Outcome.Accepted)) {

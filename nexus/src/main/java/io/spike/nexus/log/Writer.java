@@ -56,9 +56,9 @@ public final class Writer {
 
   /** Authorizes mutations on the view that their proposal will be bound to. */
   @FunctionalInterface
-  public interface Judge {
+  public interface WriteAuthorizer {
     /** Throws if the view does not allow the write; the exception propagates to the caller of {@link Writer#write}. */
-    Authorized on(LogState view) throws Exception;
+    Authorized authorize(LogState view) throws Exception;
   }
 
   /**
@@ -85,20 +85,20 @@ public final class Writer {
    * Writes {@code mutations} atomically.
    *
    * @param requestId the idempotency key: the write takes effect at most once
-   * @param authorize called before every attempt
+   * @param authorizer called before every attempt
    * @throws RefusedException if the log rejected the write permanently
    * @throws io.spike.raft.model.UnavailableException if the cluster is unavailable or the outcome is unknown
    * @throws TimeoutException if the deadline passed; the outcome is unknown
    * @throws io.spike.store.crypto.SealedException if this node is sealed
    */
-  public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline, Judge authorize)
+  public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline, WriteAuthorizer authorizer)
       throws Exception {
     long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock));
     awaitLevel(mutations.stream().mapToInt(mutation -> mutation.command().since()).max().orElse(FeatureLevel.FIRST),
         deadline);
     while (true) {
       LogState view = store.state();
-      Authorized authorized = authorize.on(view);
+      Authorized authorized = authorizer.authorize(view);
       long bound = validUntil;
       Outcome outcome = mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? numbers.next(number -> submission.apply(
@@ -170,9 +170,9 @@ public final class Writer {
   }
 
   /** Likewise, with authorization checks beyond the permissions of {@code call}. */
-  public Outcome.Accepted write(Call call, String requestId, List<Mutation> mutations, Judge authorize)
+  public Outcome.Accepted write(Call call, String requestId, List<Mutation> mutations, WriteAuthorizer authorizer)
       throws Exception {
-    Outcome.Accepted accepted = write(requestId, mutations, call.deadline(), authorize);
+    Outcome.Accepted accepted = write(requestId, mutations, call.deadline(), authorizer);
     call.audit().setRecordedByEntry();
     return accepted;
   }
@@ -221,11 +221,11 @@ public final class Writer {
         yield validUntil;
       }
       case Refusal.Expired _,Refusal.TooEarly _ -> refused.logTime() + VALID;
-      default -> throw new RefusedException(refused.refusal(), refused.sequence(), part(tenant, refused.refusal()));
+      default -> throw new RefusedException(refused.refusal(), refused.sequence(), limitedScope(tenant, refused.refusal()));
     };
   }
 
-  private String part(int tenant, Refusal refusal) {
+  private String limitedScope(int tenant, Refusal refusal) {
     return refusal instanceof Refusal.LimitReached e && e.scope() != 0
         ? store.scopes().folder(tenant, e.scope()).orElse("")
         : "";

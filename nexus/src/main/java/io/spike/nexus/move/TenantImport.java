@@ -281,10 +281,10 @@ public final class TenantImport {
               + origin.logKey().substring(0, origin.logKey().indexOf('+'))
               + (version.author().isEmpty() ? "" : ", by " + version.author()));
       if (dryRun || tenant.isEmpty()) {
-        return tenant.isEmpty() || !versions.isThere(tenant.get(), imported);
+        return tenant.isEmpty() || !versions.isImported(tenant.get(), imported);
       }
       try {
-        Result<Boolean> result = versions.take(call, step(full + "/" + version.number()), tenant.get(), imported);
+        Result<Boolean> result = versions.importVersion(call, step(full + "/" + version.number()), tenant.get(), imported);
         reached = result.position();
         return result.value();
       } catch (RefusedException e) {

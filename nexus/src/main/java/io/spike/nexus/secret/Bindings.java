@@ -17,21 +17,21 @@ public final class Bindings {
     this.metadata = metadata;
   }
 
-  /** The current attributes, if they bear on {@code wanted} and the tenant's keys are available. {@code path} may be invalid. */
-  public SecretAttributes of(String path, Permission wanted) {
-    return of(metadata.latest(), path, wanted);
+  /** The current attributes, if they bear on {@code permission} and the tenant's keys are available. {@code path} may be invalid. */
+  public SecretAttributes of(String path, Permission permission) {
+    return of(metadata.latest(), path, permission);
   }
 
   /** The same at the point in time of {@code view}. */
-  public SecretAttributes of(ReadView view, String path, Permission wanted) {
+  public SecretAttributes of(ReadView view, String path, Permission permission) {
     return of(view.isPast() ? metadata.asOf(store.history().asOf(view.position().sequence()), null) : metadata.latest(), path,
-        wanted);
+        permission);
   }
 
-  private SecretAttributes of(MetadataReader.Snapshot snapshot, String path, Permission wanted) {
-    return TenantPath.find(path).filter(_ -> wanted == Permission.READ)
-        .flatMap(place -> store.tenants().number(place.tenant()).filter(store.keys()::isOpen)
-            .map(tenant -> snapshot.settings(tenant, place.path()).attributes()))
+  private SecretAttributes of(MetadataReader.Snapshot snapshot, String path, Permission permission) {
+    return TenantPath.find(path).filter(_ -> permission == Permission.READ)
+        .flatMap(tenantPath -> store.tenants().number(tenantPath.tenant()).filter(store.keys()::isOpen)
+            .map(tenant -> snapshot.settings(tenant, tenantPath.path()).attributes()))
         .orElse(SecretAttributes.NONE);
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * A secret version from another deployment.
  *
- * @param place its location here
+ * @param tenantPath its location here
  * @param number the version number, from 1
  * @param json its values in stored form; still owned by the creator
  * @param created when the version was written there
@@ -20,7 +20,7 @@ import java.util.List;
  * @param origin its source, for the log; empty for none
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record ImportedVersion(TenantPath place, long number, byte[] json, Instant created, Instant secretCreated,
+public record ImportedVersion(TenantPath tenantPath, long number, byte[] json, Instant created, Instant secretCreated,
     int maxVersions, MovedSecret.State state, String origin) {
 
   /**
@@ -28,15 +28,15 @@ public record ImportedVersion(TenantPath place, long number, byte[] json, Instan
    * sees it.
    */
   List<Mutation> mutations(int maxVersionsOfNew) {
-    Mutation taken = Mutation.because(origin, place.path(),
+    Mutation write = Mutation.because(origin, tenantPath.path(),
         new SecretCommand.ImportSecret(number, Clocks.nanos(created),
             Clocks.nanos(secretCreated), maxVersions == 0 ? maxVersionsOfNew : maxVersions),
         json);
     return switch (state) {
-      case LIVE -> List.of(taken);
-      case HIDDEN -> List.of(taken, Mutation.because(origin, place.path(),
+      case LIVE -> List.of(write);
+      case HIDDEN -> List.of(write, Mutation.because(origin, tenantPath.path(),
           new SecretCommand.DeleteVersions(List.of(number))));
-      case GONE -> List.of(taken, Mutation.because(origin, place.path(),
+      case GONE -> List.of(write, Mutation.because(origin, tenantPath.path(),
           new SecretCommand.DestroyVersions(List.of(number))));
     };
   }

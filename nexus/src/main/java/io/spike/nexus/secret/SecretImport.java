@@ -42,20 +42,20 @@ public final class SecretImport {
     this.maxVersions = maxVersions;
   }
 
-  /** A dry run of {@link #take}: returns whether it would write anything, and throws the same exceptions. */
+  /** A dry run of {@link #importVersion}: returns whether it would write anything, and throws the same exceptions. */
   public Result<Boolean> rehearse(Call call, ImportedVersion version) throws Exception {
-    call.permissions().requireAuthorized(version.place());
+    call.permissions().requireAuthorized(version.tenantPath());
     reader.confirm(call.deadline());
     LogPosition now = store.state().position();
-    Optional<Integer> tenant = tenants.possible(version.place().tenant());
-    return new Result<>(tenant.isEmpty() || !isThere(tenant.get(), version), now);
+    Optional<Integer> tenant = tenants.possible(version.tenantPath().tenant());
+    return new Result<>(tenant.isEmpty() || !isImported(tenant.get(), version), now);
   }
 
   /** Imports the version and returns whether it was new. */
-  public Result<Boolean> take(Call call, ImportedVersion version) throws Exception {
-    call.permissions().requireAuthorized(version.place());
+  public Result<Boolean> importVersion(Call call, ImportedVersion version) throws Exception {
+    call.permissions().requireAuthorized(version.tenantPath());
     reader.confirm(call.deadline());
-    return take(call, call.requestId(), tenants.existingOrNew(call, version.place().tenant()), version);
+    return importVersion(call, call.requestId(), tenants.existingOrNew(call, version.tenantPath().tenant()), version);
   }
 
   /**
@@ -64,13 +64,13 @@ public final class SecretImport {
    *
    * @param requestId the ID of this step
    */
-  public Result<Boolean> take(Call call, String requestId, int tenant, ImportedVersion version) throws Exception {
+  public Result<Boolean> importVersion(Call call, String requestId, int tenant, ImportedVersion version) throws Exception {
     LogPosition before = store.state().position();
-    if (isThere(tenant, version)) {
+    if (isImported(tenant, version)) {
       return new Result<>(false, before);
     }
     // cas_required does not apply: an import names its version, and never goes on top of one that was written here.
-    int kept = metadata.latest().settings(tenant, version.place().path()).maxVersions(maxVersions);
+    int kept = metadata.latest().settings(tenant, version.tenantPath().path()).maxVersions(maxVersions);
     try {
       return new Result<>(true, writer.write(call, requestId, tenant, version.mutations(kept)).position());
     } catch (RefusedException e) {
@@ -80,7 +80,7 @@ public final class SecretImport {
       // A concurrent write won; respond from the current state.
       Await.on(store.log().await(e.sequence()), call.deadline());
       LogPosition now = store.state().position();
-      if (isThere(tenant, version)) {
+      if (isImported(tenant, version)) {
         return new Result<>(false, now);
       }
       throw e;
@@ -88,19 +88,19 @@ public final class SecretImport {
   }
 
   /** Whether the version already exists; throws if it can never be imported. */
-  public boolean isThere(int tenant, ImportedVersion wanted) throws Failure {
-    Optional<Secret> known = store.secrets().find(tenant, wanted.place().path());
+  public boolean isImported(int tenant, ImportedVersion imported) throws Failure {
+    Optional<Secret> known = store.secrets().find(tenant, imported.tenantPath().path());
     if (known.isEmpty()) {
       return false;
     }
     Secret secret = known.get();
-    Optional<Secret.Version> there = secret.version(wanted.number());
-    if (there.isPresent()) {
-      requireSame(there.get(), wanted);
+    Optional<Secret.Version> existing = secret.version(imported.number());
+    if (existing.isPresent()) {
+      requireSame(existing.get(), imported);
       return true;
     }
-    if (wanted.number() < secret.highest()) {
-      throw conflict("cannot import version " + wanted.number() + ": the latest version is already " + secret.highest()
+    if (imported.number() < secret.highest()) {
+      throw conflict("cannot import version " + imported.number() + ": the latest version is already " + secret.highest()
           + ", and version numbers can only increase");
     }
     if (!store.secrets().isImported(secret.versions().getLast())) {
@@ -111,14 +111,14 @@ public final class SecretImport {
   }
 
   /** A version deleted here stays deleted, and a destroyed one has no value to compare. */
-  private void requireSame(Secret.Version there, ImportedVersion wanted) throws Failure {
-    Optional<byte[]> value = wanted.state() == MovedSecret.State.GONE ? Optional.empty() : store.secrets().value(there);
+  private void requireSame(Secret.Version existing, ImportedVersion imported) throws Failure {
+    Optional<byte[]> value = imported.state() == MovedSecret.State.GONE ? Optional.empty() : store.secrets().value(existing);
     if (value.isEmpty()) {
       return;
     }
     try {
-      if (!MessageDigest.isEqual(value.get(), wanted.json())) {
-        throw conflict("version " + there.number() + " already exists with different values");
+      if (!MessageDigest.isEqual(value.get(), imported.json())) {
+        throw conflict("version " + existing.number() + " already exists with different values");
       }
     } finally {
       Crypto.wipe(value.get());

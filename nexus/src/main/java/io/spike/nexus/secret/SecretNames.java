@@ -70,7 +70,7 @@ public final class SecretNames {
    * @param withDeleted whether to include secrets without a live version
    * @param after the last name of the previous page; empty for the first page
    */
-  public record Wanted(String prefix, boolean deep, String contains, boolean withDeleted, String after, int limit) {}
+  public record Query(String prefix, boolean deep, String contains, boolean withDeleted, String after, int limit) {}
 
   /** A secret, or a folder if the path ends with a slash. */
   public record Name(String path, boolean folder, boolean deleted) {}
@@ -109,8 +109,8 @@ public final class SecretNames {
   }
 
   /** A page of names, across tenants. */
-  public Result<Page> find(Call call, Wanted wanted) throws Exception {
-    return reader.read(call, view -> page(call, view, wanted, Selection.ALL));
+  public Result<Page> find(Call call, Query query) throws Exception {
+    return reader.read(call, view -> page(call, view, query, Selection.ALL));
   }
 
   /** A page of the live secrets that match {@code filter} and whose metadata the caller may read, across tenants. */
@@ -118,18 +118,18 @@ public final class SecretNames {
       throws Exception {
     return reader.read(call, view -> {
       Search search = new Search(call, view.state(), filter);
-      String next = page(call, view, new Wanted(prefix, true, "", false, after, limit), search).next;
+      String next = page(call, view, new Query(prefix, true, "", false, after, limit), search).next;
       return new Matches(search.matches(), next, search.skippedTenants(store, prefix));
     });
   }
 
-  private Page page(Call call, ReadView view, Wanted wanted, Selection selection) throws Exception {
-    String prefix = wanted.prefix.startsWith(scopeRoot(call)) ? wanted.prefix : scopeRoot(call);
-    if (!prefix.startsWith(wanted.prefix)) {
+  private Page page(Call call, ReadView view, Query query, Selection selection) throws Exception {
+    String prefix = query.prefix.startsWith(scopeRoot(call)) ? query.prefix : scopeRoot(call);
+    if (!prefix.startsWith(query.prefix)) {
       return new Page(List.of(), "");
     }
     Scan scan = new Scan(call, view, VersionSelection.CURRENT,
-        new Wanted(prefix, wanted.deep, wanted.contains, wanted.withDeleted, opened(wanted.after), wanted.limit));
+        new Query(prefix, query.deep, query.contains, query.withDeleted, opened(query.after), query.limit));
     boolean complete = scan.run(pageScan, selection);
     return new Page(scan.names, complete ? "" : scan.isLastVisible ? scan.last : closed(scan.last));
   }
@@ -148,7 +148,7 @@ public final class SecretNames {
     int slash = deep ? -1 : after.indexOf('/');
     String last = root + (slash < 0 ? after : after.substring(0, slash + 1) + LAST);
     return reader.read(call, view -> {
-      Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Wanted(root, deep, "", true, last, limit));
+      Scan scan = new Scan(call, view, VersionSelection.NEWEST, new Query(root, deep, "", true, last, limit));
       if (!scan.run(folderScan, Selection.ALL) && !scan.isFull()) {
         throw Failure.badRequest("too many names for one response: paginate with limit and after");
       }
@@ -173,40 +173,40 @@ public final class SecretNames {
     private final Call call;
     private final ReadView view;
     private final boolean isKv;
-    private final Wanted wanted;
+    private final Query query;
     private final boolean seesAll;
     private final List<Name> names = new ArrayList<>();
     private String last;
     private boolean isLastVisible = true;
     private boolean omitted;
 
-    Scan(Call call, ReadView view, VersionSelection selection, Wanted wanted) {
+    Scan(Call call, ReadView view, VersionSelection selection, Query query) {
       this.call = call;
       this.view = view;
       this.isKv = selection == VersionSelection.NEWEST;
-      this.wanted = wanted;
-      this.last = wanted.after;
+      this.query = query;
+      this.last = query.after;
       // A KV folder is not narrowed to the caller's scope beforehand.
       this.seesAll = call.permissions().allows(Operation.SECRET_LIST, ReservedPaths.SECRETS, view.state())
           && (!isKv || call.principal().scope().isEmpty());
     }
 
     boolean isFull() {
-      return wanted.limit != 0 && names.size() == wanted.limit;
+      return query.limit != 0 && names.size() == query.limit;
     }
 
     /** Returns whether it reached the last path. */
     boolean run(int maxScanned, Selection selection) throws Exception {
-      VisibleNames visible = VisibleNames.below(wanted.prefix, call, store, view.state());
+      VisibleNames visible = VisibleNames.below(query.prefix, call, store, view.state());
       MetadataReader.Snapshot snapshot = metadata.of(call, view);
-      String text = wanted.contains.toLowerCase(Locale.ROOT);
+      String text = query.contains.toLowerCase(Locale.ROOT);
       for (int scanned = 0; scanned < maxScanned && !isFull() && !selection.isFull(); scanned++) {
-        Optional<String> next = view.firstPath(wanted.prefix, last.isEmpty() ? wanted.prefix : last + "\0");
+        Optional<String> next = view.firstPath(query.prefix, last.isEmpty() ? query.prefix : last + "\0");
         if (next.isEmpty()) {
           return true;
         }
         String path = next.get();
-        if (isKv && wanted.prefix.isEmpty() && path.startsWith(TENANTS)) {
+        if (isKv && query.prefix.isEmpty() && path.startsWith(TENANTS)) {
           // The root namespace does not contain the other tenants.
           last = TENANTS + LAST;
           continue;
@@ -214,12 +214,12 @@ public final class SecretNames {
         last = path;
         boolean matches = text.isEmpty() || path.toLowerCase(Locale.ROOT).contains(text);
         isLastVisible = seesAll || (matches && visible.has(path));
-        TenantPath place = TenantPath.parse(path);
+        TenantPath tenantPath = TenantPath.parse(path);
         Optional<SecretState> secret = matches && isLastVisible
-            ? view.tenant(place.tenant()).map(tenant -> snapshot.secret(tenant, place.path())).filter(this::isListed)
+            ? view.tenant(tenantPath.tenant()).map(tenant -> snapshot.secret(tenant, tenantPath.path())).filter(this::isListed)
             : Optional.empty();
         if (secret.isPresent() && selection.take(path, secret.get())) {
-          visible.tells(path);
+          visible.recordDisclosure(path);
           add(path, secret.get());
         }
       }
@@ -229,13 +229,13 @@ public final class SecretNames {
     private boolean isListed(SecretState secret) {
       return isKv
           ? secret.head(VersionSelection.NEWEST) != 0
-          : secret.current() != 0 || (wanted.withDeleted
+          : secret.current() != 0 || (query.withDeleted
               && secret.versions(VersionSelection.CURRENT).stream().anyMatch(SecretState.Version::restorable));
     }
 
     private void add(String path, SecretState secret) {
-      int slash = wanted.deep ? -1 : path.indexOf('/', wanted.prefix.length());
-      if (isKv && !isAddressable(path.substring(wanted.prefix.length()))) {
+      int slash = query.deep ? -1 : path.indexOf('/', query.prefix.length());
+      if (isKv && !isAddressable(path.substring(query.prefix.length()))) {
         omitted = true;
       } else if (slash < 0) {
         names.add(new Name(path, false, secret.current() == 0));
@@ -274,19 +274,19 @@ public final class SecretNames {
   }
 
   /** The failure for a missing secret; names an existing one that the caller probably meant. */
-  public Failure noSecret(Call call, TenantPath place) {
-    return Failure.noSecretBut(neighbours(call, place).stream().findFirst());
+  public Failure noSecret(Call call, TenantPath tenantPath) {
+    return Failure.noSecretBut(neighbours(call, tenantPath).stream().findFirst());
   }
 
-  /** Up to a few SPIKE paths of live, visible secrets that differ from {@code place} only in slashes. */
-  public List<String> neighbours(Call call, TenantPath place) {
-    List<String> segments = Arrays.stream(place.path().split(SLASH)).filter(part -> !part.isEmpty()).toList();
+  /** Up to a few SPIKE paths of live, visible secrets that differ from {@code tenantPath} only in slashes. */
+  public List<String> neighbours(Call call, TenantPath tenantPath) {
+    List<String> segments = Arrays.stream(tenantPath.path().split(SLASH)).filter(segment -> !segment.isEmpty()).toList();
     LogState state = store.state();
-    String root = place.full().substring(0, place.full().length() - place.path().length());
+    String root = tenantPath.full().substring(0, tenantPath.full().length() - tenantPath.path().length());
     return segments.isEmpty()
         ? List.of()
         : spellings(state, root, segments, true)
-            .filter(path -> !path.equals(place.full()) && VisibleNames.isVisible(call, path, state) && isLive(path))
+            .filter(path -> !path.equals(tenantPath.full()) && VisibleNames.isVisible(call, path, state) && isLive(path))
             .limit(MAX_NEIGHBOURS).toList();
   }
 
@@ -308,8 +308,8 @@ public final class SecretNames {
   }
 
   private boolean isLive(String path) {
-    TenantPath place = TenantPath.parse(path);
-    return store.tenants().number(place.tenant()).filter(tenant -> metadata.latest().secret(tenant, place.path()).current() != 0)
+    TenantPath tenantPath = TenantPath.parse(path);
+    return store.tenants().number(tenantPath.tenant()).filter(tenant -> metadata.latest().secret(tenant, tenantPath.path()).current() != 0)
         .isPresent();
   }
 }

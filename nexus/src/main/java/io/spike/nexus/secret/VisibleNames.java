@@ -40,7 +40,7 @@ final class VisibleNames {
         .flatMap(store.tenants()::number).map(state.tenants()::get).orElse(null);
     VisibleNames names = new VisibleNames(call, state, tenant);
     if (tenant != null && names.isOpen(prefix)) {
-      call.asks(tenant);
+      call.requireTenantAccess(tenant);
     }
     return names;
   }
@@ -68,7 +68,7 @@ final class VisibleNames {
     }
     boolean seen = wouldSee(path);
     if (seen) {
-      call.asks(tenant);
+      call.requireTenantAccess(tenant);
     }
     return seen;
   }
@@ -76,7 +76,7 @@ final class VisibleNames {
   /**
    * Notes that the response includes {@code path}; the access record names the rule that allowed the first such path.
    */
-  void tells(String path) {
+  void recordDisclosure(String path) {
     if (call.audit().allowedBy().isEmpty()) {
       Permissions permissions = call.permissions();
       permissions.allowingRule(Operation.SECRET_LIST, ReservedPaths.SECRETS, state)

@@ -24,7 +24,7 @@ class FairQueueTest {
   private List<Ticket> enqueue(String tenant, int times) throws Failure {
     List<Ticket> tickets = new ArrayList<>();
     for (int i = 0; i < times; i++) {
-      tickets.add(queue.ask(tenant));
+      tickets.add(queue.enqueue(tenant));
     }
     return tickets;
   }
@@ -50,8 +50,8 @@ class FairQueueTest {
     enqueue("quiet", 1).getFirst().close();
     List<Ticket> noisy = enqueue("noisy", 1000);
     assertThat(started(noisy)).isEqualTo(FairQueue.SHARE);
-    assertThat(queue.ask("quiet").hasBegun()).isTrue();
-    assertThat(queue.ask("").hasBegun()).as("a request without a tenant").isTrue();
+    assertThat(queue.enqueue("quiet").hasBegun()).isTrue();
+    assertThat(queue.enqueue("").hasBegun()).as("a request without a tenant").isTrue();
 
     noisy.removeFirst().close();
     assertThat(started(noisy)).as("each completion starts the next request in order").isEqualTo(FairQueue.SHARE);
@@ -87,7 +87,7 @@ class FairQueueTest {
   void slowRequestsStopCountingAgainstShare() throws Exception {
     enqueue("quiet", 1).getFirst().close();
     List<Ticket> stuck = enqueue("noisy", FairQueue.SHARE);
-    Ticket waiting = queue.ask("noisy");
+    Ticket waiting = queue.enqueue("noisy");
     assertThat(waiting.hasBegun()).isFalse();
     advance(FairQueue.LONG);
     waiting.await(Instant.now().plusSeconds(60));
@@ -101,10 +101,10 @@ class FairQueueTest {
   void timedOutRequestIsSkipped() throws Exception {
     enqueue("quiet", 1).getFirst().close();
     List<Ticket> noisy = enqueue("noisy", FairQueue.SHARE);
-    Ticket timedOut = queue.ask("noisy");
+    Ticket timedOut = queue.enqueue("noisy");
     assertThatThrownBy(() -> timedOut.await(Instant.now())).isInstanceOf(TimeoutException.class);
     timedOut.close();
-    Ticket next = queue.ask("noisy");
+    Ticket next = queue.enqueue("noisy");
     noisy.getFirst().close();
     assertThat(next.hasBegun()).isTrue();
     assertThat(timedOut.hasBegun()).isFalse();

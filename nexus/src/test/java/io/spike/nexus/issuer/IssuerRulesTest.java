@@ -128,7 +128,7 @@ class IssuerRulesTest {
         () -> IssuerRules.requireOwnerBound(stored, stored.with(List.of(stored.roles().getFirst().withId(3)), 0)))
         .hasMessageContaining("terraform_organization_name=NAME");
     assertThat(IssuerWarnings.ofRoles(stored, RULES.trustRoots())).singleElement().satisfies(warning -> {
-      assertThat(warning.rule()).isEqualTo(IssuerWarning.OPEN_TO_STRANGERS);
+      assertThat(warning.rule()).isEqualTo(IssuerWarning.OPEN_TO_OUTSIDERS);
       assertThat(warning.text()).startsWith("role 'r' is disabled");
     });
   }

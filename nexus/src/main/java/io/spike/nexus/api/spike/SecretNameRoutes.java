@@ -58,7 +58,7 @@ public final class SecretNameRoutes {
 
   private Result<ListNamesAnswer> names(Call call, ListNamesRequest request) throws Exception {
     int limit = request.limit() == 0 ? Limits.MAX_NAMES : (int) request.limit();
-    Result<SecretNames.Page> found = secrets.names().find(call, new SecretNames.Wanted(request.prefix(), request.deep(),
+    Result<SecretNames.Page> found = secrets.names().find(call, new SecretNames.Query(request.prefix(), request.deep(),
         request.contains(), request.withDeleted(), request.after(), limit));
     List<ListNamesAnswer.Name> page = found.value().names().stream()
         .map(name -> new ListNamesAnswer.Name(name.path(), name.folder(), name.deleted())).toList();

@@ -139,7 +139,7 @@ public final class SecretRoutes {
   private HttpResponse importVersion(Call call, ImportRequest request) throws Exception {
     Result<Boolean> imported = request.dryRun()
         ? imports.rehearse(call, request.version())
-        : imports.take(call, request.version());
+        : imports.importVersion(call, request.version());
     return Responses.json(ImportCodecs.ANSWER.encode(new ImportSecretAnswer(imported.value(), null)),
         imported.position());
   }
