@@ -279,7 +279,7 @@
         <configuration>
           <argLine>${test.jvm.flags} -XX:+Use${integration.test.gc}GC</argLine>
           <forkCount>${test.forks}</forkCount>
-          <groups>(${tier.default}) | ${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos} | ${tier.kubernetes} | ${tier.nightly}</groups>
+          <groups>(${tier.default}) | (!nightly &amp; (${tier.faults} | ${tier.packaging} | ${tier.clients} | ${tier.chaos})) | ${tier.kubernetes} | ${tier.nightly}</groups>
           <!-- A shared cluster holds little while tests read all of it, and the same on every machine. -->
           <runOrder>alphabetical</runOrder>
           <trimStackTrace>false</trimStackTrace>

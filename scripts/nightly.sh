@@ -11,7 +11,7 @@ cd "$root"
 work=$root/target/nightly
 report=$work/report.md
 
-steps=(faults soak soak-docker lost-disks histories raft-files reads tenant-matrix bench-commands write read vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
+steps=(faults long-tests soak soak-docker lost-disks histories raft-files reads tenant-matrix bench-commands write read vault-comparison cold-start vault-clients vault-import alert-rules gatekeeper image kubernetes what-happens spire)
 for name in "$@"; do
   if [ "$name" = --help ]; then
     echo "Usage: scripts/nightly.sh [STEP...]"
@@ -78,6 +78,7 @@ spire() {
 step build ./spike version
 step faults tests chaos-tests 'io.spike.chaos.*IT' -Dspike.chaos.nightly=true -Dspike.chaos.kills=20 -Dspike.chaos.audit-kills=30 \
   -Dspike.chaos.rotation-seconds=120 -Dspike.chaos.missed-writes=100000 -Dspike.chaos.pauses=3 -Dspike.chaos.pause-seconds=1260
+step long-tests mvn -B -pl store,raft,nexus,cli,sync,spring-boot-starter -am verify -Pnightly
 step soak scripts/chaos.sh --hours 1 --output "$work/soak"
 step soak-docker scripts/chaos.sh --hours 1 --backend docker --output "$work/soak"
 step lost-disks scripts/chaos.sh --scenario lost-disks --runs 20 --rate 20 --output "$work/soak"
@@ -100,7 +101,7 @@ step kubernetes kubernetes
 step what-happens examples/what-happens-when.sh all
 step spire spire
 
-grep -s -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*Time elapsed' "$work"/{faults,histories,raft-files,reads,tenant-matrix,bench-commands,kubernetes}.txt > "$work/tests.txt" || true
+grep -s -h -E '^\[(INFO|ERROR|WARNING)\].*Tests run:.*Time elapsed' "$work"/{faults,long-tests,histories,raft-files,reads,tenant-matrix,bench-commands,kubernetes}.txt > "$work/tests.txt" || true
 grep -s -h -E '^a (leader|replacement,) ' "$work/reads.txt" > "$work/stale.txt" || true
 grep -s -h -E '(was|were) not (built|run): |: not installed and |^[a-z-]+: skipped' "$work"/{vault-clients,vault-import,image,kubernetes,what-happens,spire}.txt > "$work/skipped.txt" || true
 {

@@ -39,8 +39,9 @@ final class BaselineCommand extends BenchVerb {
     for (Baseline kind : Baseline.values()) {
       Subject subject = BaselineSubject.of(kind, directory, valueBytes);
       Round first = WarmUp.run(subject, BaselineOptions.WRITERS, WARM_UP, WarmUp.MAX, this::printProgress);
-      references.add(RunLoop.run(List.of(subject), BaselineOptions.WRITERS, Duration.ZERO, Duration.ofSeconds(seconds), 1,
-          0, this::printProgress).getFirst().withErrorsOf(first));
+      references
+          .add(RunLoop.run(List.of(subject), BaselineOptions.WRITERS, Duration.ZERO, Duration.ofSeconds(seconds), 1,
+              0, this::printProgress).getFirst().withErrorsOf(first));
     }
     Report report = new Report("baseline", "none", valueBytes, 0, List.of(), references);
     out().print(report.table());

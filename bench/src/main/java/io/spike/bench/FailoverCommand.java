@@ -47,7 +47,8 @@ final class FailoverCommand extends ReportingVerb {
     Report measured;
     try (Cluster cluster = cluster()) {
       measured = new Report(title(), cluster.description(), BackgroundWriters.VALUE_BYTES, 0,
-          List.of(Series.of(key(), title(), new LeaderLoss(times, planned, this::printProgress).measure(cluster))), List.of());
+          List.of(Series.of(key(), title(), new LeaderLoss(times, planned, this::printProgress).measure(cluster))),
+          List.of());
     }
     Round round = measured.series().getFirst().median();
     PrintWriter out = out();

@@ -61,7 +61,8 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
    * Stops the leader, reports the stall once writes resume, and always restarts the node. The load pauses during the
    * restart, which would otherwise take much longer.
    */
-  private void stopLeader(DevProcesses dev, BackgroundWriters puts, Consumer<Duration> pause) throws BenchException, InterruptedException {
+  private void stopLeader(DevProcesses dev, BackgroundWriters puts, Consumer<Duration> pause)
+      throws BenchException, InterruptedException {
     puts.resume();
     puts.awaitMore();
     puts.resetPauses();

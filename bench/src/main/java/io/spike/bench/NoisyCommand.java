@@ -114,12 +114,14 @@ final class NoisyCommand extends ReportingVerb {
 
   private Report measure(Cluster cluster, Load.Operation quiet, Load.Operation noisy)
       throws BenchException, InterruptedException {
-    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_PERIODS, noisy, cluster::processes, this::printProgress);
+    WarmUp.run(WARM_UP_CALLERS, Duration.ofSeconds(warmUp), MAX_PERIODS, noisy, cluster::processes,
+        this::printProgress);
     List<Round> noise = new ArrayList<>();
     Subject alone = new Subject(ALONE, "a quiet tenant alone", quiet, cluster::processes, cluster.directory());
     Subject beside = new Subject(BESIDE, "a quiet tenant beside a noisy one", quiet, cluster::processes,
         cluster.directory(), () -> begin(noisy, noise), "");
-    List<Series> both = RunLoop.run(List.of(alone, beside), CALLERS, SETTLING, Duration.ofSeconds(seconds), rounds, rate,
+    List<Series> both = RunLoop.run(List.of(alone, beside), CALLERS, SETTLING, Duration.ofSeconds(seconds), rounds,
+        rate,
         this::printProgress);
     return new Report("reads and writes of a quiet tenant", cluster.description(), VALUE_BYTES, rate,
         List.of(both.getLast()),

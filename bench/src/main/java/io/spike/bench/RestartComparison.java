@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param keys the number of secrets
  * @param directory on the disk that holds the clusters' data
  */
-record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Path directory, Consumer<String> progress) {
+record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Path directory,
+    Consumer<String> progress) {
 
   /** The width of a point in the plot. */
   static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -36,7 +37,8 @@ record RestartComparison(List<KvCluster> clusters, int keys, int concurrency, Pa
 
   /** In each round, restarts each cluster, warms it up with all workloads, and measures them. */
   List<Series> rounds(int count, Duration warmUp, Duration measured) throws BenchException, InterruptedException {
-    return RunLoop.run(clusters.stream().map(this::subject).toList(), concurrency, warmUp, measured, count, 0, progress);
+    return RunLoop.run(clusters.stream().map(this::subject).toList(), concurrency, warmUp, measured, count, 0,
+        progress);
   }
 
   private Subject subject(KvCluster cluster) {

@@ -62,7 +62,8 @@ record Steps(int seconds, int rounds, int warmUp, int many, int kills, PrintWrit
         standalone("failover", 20 + 8 * kills, "failover", "--times", Integer.toString(kills)),
         standalone("transfer", 20 + 8 * TRANSFERS, "failover", "--planned", "--times", Integer.toString(TRANSFERS)),
         standalone("tenants", 360, "tenants"),
-        standalone("noisy", 180 + 2 * rounds * (seconds + 1), "noisy", "--seconds", Integer.toString(seconds), "--rounds",
+        standalone("noisy", 180 + 2 * rounds * (seconds + 1), "noisy", "--seconds", Integer.toString(seconds),
+            "--rounds",
             Integer.toString(rounds), "--warm-up", Integer.toString(warmUp)),
         standalone("replay", 10 + many / 7000, "replay", "--secrets", secretCount));
   }

@@ -68,7 +68,8 @@ final class TemporaryCluster implements Cluster {
           HEAP, "--set", "SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE=" + MAX_PLAINTEXT);
       variables.forEach(variable -> builder.command().addAll(List.of("--set", variable)));
       isolateEnvironment(builder.environment());
-      TemporaryCluster own = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(), directory);
+      TemporaryCluster own = new TemporaryCluster(builder.redirectErrorStream(true).redirectOutput(log).start(),
+          directory);
       own.connect(data, log.toPath());
       return own;
     } catch (IOException e) {

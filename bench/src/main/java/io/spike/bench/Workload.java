@@ -207,12 +207,14 @@ final class Workload implements AutoCloseable {
     for (long left; (left = total - count.getAsLong()) > 0;) {
       // Use short bursts near the end, to limit the overshoot.
       boolean isFar = left > MANY;
-      Round round = Load.closed(isFar ? MANY_PREPARERS : PREPARERS, Duration.ZERO, isFar ? LONG_BURST : SHORT_BURST, write);
+      Round round = Load.closed(isFar ? MANY_PREPARERS : PREPARERS, Duration.ZERO, isFar ? LONG_BURST : SHORT_BURST,
+          write);
       for (Map.Entry<String, Long> error : round.errors().entrySet()) {
         throw new BenchException("cannot preload the values: " + error.getKey());
       }
       if (isFar)
-        progress.accept(String.format(Locale.ROOT, "%d left to write, %.0f/s", total - count.getAsLong(), round.rate()));
+        progress
+            .accept(String.format(Locale.ROOT, "%d left to write, %.0f/s", total - count.getAsLong(), round.rate()));
     }
     if (missing > MANY)
       Thread.sleep(REST);

@@ -42,7 +42,8 @@ class ApplyIT {
   private static final String READER = "spiffe://spike.ist/workload/tree-reader";
   private static final String EXPIRED = "{'type':'raw','value':'old','expirationDate':'2020-01-01T00:00:00Z'}";
   private static final String BOUND = "{'type':'workload','value':'mine','spiffeId':'spiffe://spike.ist/shop'}";
-  private static final List<String> SPECIAL_TEXTS = List.of("\"", "\\", "'", "$(id)", "<&>", "ü", "🔑", "\u2028", "\ufeff",
+  private static final List<String> SPECIAL_TEXTS = List.of("\"", "\\", "'", "$(id)", "<&>", "ü", "🔑", "\u2028",
+      "\ufeff",
       " ",
       "{", "]", ":", ",", "%2F", "null", "007", "\\u0041");
 
@@ -140,7 +141,8 @@ class ApplyIT {
   }
 
   private static String text(Random random) {
-    return random.ints(random.nextInt(5), 0, SPECIAL_TEXTS.size()).mapToObj(SPECIAL_TEXTS::get).collect(Collectors.joining());
+    return random.ints(random.nextInt(5), 0, SPECIAL_TEXTS.size()).mapToObj(SPECIAL_TEXTS::get)
+        .collect(Collectors.joining());
   }
 
   /** Up to 136 years after {@code from}. The nanoseconds are odd, because an export omits trailing zeros. */

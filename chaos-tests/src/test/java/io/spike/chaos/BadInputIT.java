@@ -45,7 +45,8 @@ class BadInputIT {
   @Test
   void missingSecretOrProcessIsReported(ProcessCluster cluster) {
     assertFails(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
-    assertFails(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE, "nexus-9");
+    assertFails(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE,
+        "nexus-9");
   }
 
   @Test
@@ -59,7 +60,8 @@ class BadInputIT {
   void wrongTrustRootIsRejected(ProcessCluster cluster) {
     Map<String, String> environment = new HashMap<>(cluster.environment());
     environment.put("SPIKE_TRUST_ROOT_NEXUS", "other.example");
-    assertFails(Spike.run(environment, "secret", "list", "--timeout", "5s"), UNAVAILABLE, "spiffe://spike.ist/spike/nexus");
+    assertFails(Spike.run(environment, "secret", "list", "--timeout", "5s"), UNAVAILABLE,
+        "spiffe://spike.ist/spike/nexus");
   }
 
   @Test

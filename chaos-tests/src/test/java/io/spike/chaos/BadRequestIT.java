@@ -39,7 +39,8 @@ class BadRequestIT {
       assertRejected(http.send("POST", SECRETS, "{\"path\":\"bad/json\",\"values\":{\"a\":\"b\"}"), 400, BAD_REQUEST);
       assertRejected(http.send("POST", SECRETS, "{\"path\":\"bad/json\",\"values\":{\"a\":1}}"), 400, BAD_REQUEST);
       assertRejected(http.send("POST", SECRETS, ""), 400, BAD_REQUEST);
-      assertRejected(http.send("POST", SECRETS, "{\"path\":\"bad\\tpath\",\"values\":{\"a\":\"b\"}}"), 400, BAD_REQUEST);
+      assertRejected(http.send("POST", SECRETS, "{\"path\":\"bad\\tpath\",\"values\":{\"a\":\"b\"}}"), 400,
+          BAD_REQUEST);
       String huge = "{\"path\":\"bad/size\",\"values\":{\"a\":\"" + "x".repeat(MORE_THAN_THE_LIMIT) + "\"}}";
       HttpResponse<String> tooLarge = http.send("POST", SECRETS, huge);
       assertThat(tooLarge.statusCode()).isIn(400, 413);

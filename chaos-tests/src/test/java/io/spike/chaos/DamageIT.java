@@ -40,7 +40,8 @@ class DamageIT {
         String name = Health.follower(client.spike());
         Path data = cluster.directory().resolve(name);
 
-        Duration log = corruptAndRecover(cluster, client, load, name, "is rejoining with an empty store as generation 1",
+        Duration log = corruptAndRecover(cluster, client, load, name,
+            "is rejoining with an empty store as generation 1",
             file -> file.getFileName().toString().startsWith("log_"), data.resolve("raft"));
         assertThat(data.resolve("raft.replaced")).isDirectory();
         assertThat(data.resolve("raft").resolve("owner")).content().contains("generation 1");
@@ -59,7 +60,8 @@ class DamageIT {
     }
   }
 
-  private static Duration corruptAndRecover(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load, String name,
+  private static Duration corruptAndRecover(ProcessCluster cluster, ProcessCluster.Client client, PutLoad load,
+      String name,
       String expectedLog,
       Predicate<Path> damaged, Path root) throws Exception {
     cluster.stop(name);

@@ -73,7 +73,8 @@ class DevRestartIT {
     cluster.signal(NODE, "KILL");
     await("the node to restart").atMost(START_TIMEOUT)
         .until(() -> !Set.of(before, 0L).contains(cluster.processes().get(NODE)));
-    await("the node to serve").atMost(START_TIMEOUT).ignoreExceptions().untilAsserted(() -> assertSecretIsKept(cluster));
+    await("the node to serve").atMost(START_TIMEOUT).ignoreExceptions()
+        .untilAsserted(() -> assertSecretIsKept(cluster));
   }
 
   private static void assertSecretIsKept(ProcessCluster cluster) throws Exception {

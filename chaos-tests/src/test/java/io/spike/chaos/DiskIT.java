@@ -110,8 +110,10 @@ class DiskIT {
     try (ProcessCluster.Client singleNode = cluster.client(name)) {
       load.verify(singleNode.spike());
     }
-    Evidence.report("the disk of the %s was full: %d puts acknowledged so far, each stored once, also on that node; longest"
-        + " time without an acknowledged put %d ms; error on the full disk: %s", role, load.count(), gap.toMillis(),
+    Evidence.report(
+        "the disk of the %s was full: %d puts acknowledged so far, each stored once, also on that node; longest"
+            + " time without an acknowledged put %d ms; error on the full disk: %s",
+        role, load.count(), gap.toMillis(),
         full.err().strip());
   }
 

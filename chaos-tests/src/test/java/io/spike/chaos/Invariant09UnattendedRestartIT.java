@@ -36,8 +36,9 @@ class Invariant09UnattendedRestartIT {
       Health.awaitHealthy(client.spike());
       assertThat(load.count()).isGreaterThan(600);
       load.verify();
-      Evidence.report("all Nexus nodes killed and started: %d puts acknowledged, each stored once, unsealed automatically;"
-          + " %d ms without an acknowledgement", load.count(), load.longestGap(Long.MIN_VALUE).toMillis());
+      Evidence
+          .report("all Nexus nodes killed and started: %d puts acknowledged, each stored once, unsealed automatically;"
+              + " %d ms without an acknowledgement", load.count(), load.longestGap(Long.MIN_VALUE).toMillis());
     }
   }
 }

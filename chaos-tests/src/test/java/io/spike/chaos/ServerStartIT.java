@@ -46,7 +46,8 @@ class ServerStartIT {
       checkInvalidSettings(environment, cluster.environmentOf("keeper-1"));
       checkPortsInUse(cluster, environment, other);
       Map<String, String> before = hashes(data);
-      assertStartFails(nexus(cluster, with(environment, "SPIKE_NEXUS_CLUSTER", UUID.randomUUID().toString())), FAILED, NEXUS,
+      assertStartFails(nexus(cluster, with(environment, "SPIKE_NEXUS_CLUSTER", UUID.randomUUID().toString())), FAILED,
+          NEXUS,
           data.toString());
       assertThat(hashes(data)).isEqualTo(before);
       cluster.start(NODE);
@@ -79,7 +80,8 @@ class ServerStartIT {
         "/no/such/socket");
   }
 
-  private static void checkPortsInUse(ProcessCluster cluster, Map<String, String> environment, Map<String, String> other) {
+  private static void checkPortsInUse(ProcessCluster cluster, Map<String, String> environment,
+      Map<String, String> other) {
     for (String variable : List.of("SPIKE_NEXUS_TLS_PORT", "SPIKE_NEXUS_HEALTH_PORT")) {
       String taken = Objects.requireNonNull(other.get(variable));
       assertStartFails(nexus(cluster, with(environment, variable, taken)), FAILED, NEXUS, taken);

@@ -78,7 +78,8 @@ class VaultImportIT {
     assertThat(Spike.run(environment, "secret", "get", old, "--version", "2").orFail().out()).contains("v: 2");
     Spike.run(environment, "secret", "put", old, "v=4").orFail();
     assertThat(Spike.run(environment, "secret", "get", old, "--version", "4").orFail().out()).contains("v: 4");
-    assertThat(importPartially(environment)).as("an import after a local write").contains("\"carried\":0,\"alreadyThere\":2");
+    assertThat(importPartially(environment)).as("an import after a local write")
+        .contains("\"carried\":0,\"alreadyThere\":2");
   }
 
   @Test
@@ -92,7 +93,8 @@ class VaultImportIT {
     run(environment).orFail();
 
     vault(cluster, "comes", "{\"max_versions\":50,\"custom_metadata\":null}");
-    assertThat(importPartially(environment, "--dry-run")).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
+    assertThat(importPartially(environment, "--dry-run"))
+        .contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
     assertThat(importPartially(environment)).contains("custom_metadata,max_versions=12;thisclusterhasdifferent");
     assertThat(vault(cluster, "comes", "")).contains("\"max_versions\":50", "\"custom_metadata\":null");
   }

@@ -46,7 +46,8 @@ class ArchitectureTest {
       .that(resideInAPackage("io.spike.cli..")
           .and(not(belongToAnyOf(BootstrapRun.class)))
           .and(not(simpleName("CipherKeyText"))).and(not(simpleName("TenantHoldKey"))))
-      .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.server..", "io.spike.identity.http..",
+      .should().dependOnClassesThat().resideInAnyPackage("io.spike.keeper..", "io.spike.server..",
+          "io.spike.identity.http..",
           "io.spike.identity.dev..", "org.eclipse..", "io.spiffe..", "io.grpc..", "org.bouncycastle..", "ch.qos..",
           "org.rocksdb..", "org.apache.ratis..");
 }

@@ -139,11 +139,13 @@ class AuditCommandsTest {
             + " checkpoint covers 6 entries, but the older one covers 8."));
     try (TestAuditLog fork = log.fork(directory.resolve("fork"))) {
       assertThat(fork.key()).isEqualTo(log.key());
-      assertThat(consistency(first, fork.consistency(6)).exitCode()).as("the fork shares this prefix").isEqualTo(ExitCode.OK);
+      assertThat(consistency(first, fork.consistency(6)).exitCode()).as("the fork shares this prefix")
+          .isEqualTo(ExitCode.OK);
       String forked = "Consistency check failed: the log was forked: cannot prove that the %d entries of its latest checkpoint"
           + " start with the 8 entries of the older one.";
       assertThat(consistency(newest, fork.consistency(8))).isEqualTo(verificationFailure(forked.formatted(10)));
-      assertThat(consistency(newest, consistencyResponse(fork.checkpoints().getFirst()))).isEqualTo(verificationFailure(forked.formatted(8)));
+      assertThat(consistency(newest, consistencyResponse(fork.checkpoints().getFirst())))
+          .isEqualTo(verificationFailure(forked.formatted(8)));
     }
   }
 
@@ -156,12 +158,14 @@ class AuditCommandsTest {
     String newest = log.checkpoints().getLast();
     String forged = newest.replace("\n8\n", "\n9\n");
     nexus.requests.clear();
-    assertThat(consistency(forged, log.consistency(8))).isEqualTo(verificationFailure("Verification failed: in the file '"
-        + directory.resolve("kept") + "', the checkpoint is not signed by the log key."));
+    assertThat(consistency(forged, log.consistency(8)))
+        .isEqualTo(verificationFailure("Verification failed: in the file '"
+            + directory.resolve("kept") + "', the checkpoint is not signed by the log key."));
     assertThat(nexus.requests).isEmpty();
     assertThat(consistency(newest, consistencyResponse(forged)))
         .isEqualTo(
-            verificationFailure("Verification failed: in the cluster's response, the checkpoint is not signed by the log key."));
+            verificationFailure(
+                "Verification failed: in the cluster's response, the checkpoint is not signed by the log key."));
   }
 
   @Test

@@ -42,7 +42,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * each test. In an instance field, each test gets its own server, which it may stop.
  */
 final class FakeNexus
-    implements AutoCloseable, BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
+    implements
+      AutoCloseable,
+      BeforeAllCallback,
+      BeforeEachCallback,
+      AfterEachCallback,
+      AfterAllCallback {
 
   static final DevAuthority AUTHORITY = DevAuthority.create("spike.ist", Duration.ofHours(1));
   static final SpiffeId NEXUS = SpiffeId.parse("spiffe://spike.ist/spike/nexus");

@@ -125,8 +125,10 @@ class ImportCommandTest {
         .respond(METADATA + versionRequest("a", 1), 404, NOT_FOUND)
         .respond(METADATA + versionRequest("a", 2), 200,
             metadata(3, 2, 10, version(0, "2026-01-01T00:00:00.1Z", "'2026-01-04T00:00:00Z'")))
-        .respond(METADATA + versionRequest("a", 3), 200, metadata(3, 2, 10, version(0, "2026-01-02T00:00:00.2Z", "null")))
-        .respond(GET + versionRequest("a", 2), 200, "{'data':{'v':'2'}}").respond(GET + versionRequest("a", 3), 200, "{'data':{'v':'3'}}");
+        .respond(METADATA + versionRequest("a", 3), 200,
+            metadata(3, 2, 10, version(0, "2026-01-02T00:00:00.2Z", "null")))
+        .respond(GET + versionRequest("a", 2), 200, "{'data':{'v':'2'}}")
+        .respond(GET + versionRequest("a", 3), 200, "{'data':{'v':'3'}}");
     Result result = run("");
     assertThat(imports()).containsExactly(importRequest("a", 2, "2026-01-02T00:00:00.2Z", false),
         importRequest("a", 3, "2026-01-03T00:00:00.3Z", false));
@@ -137,7 +139,8 @@ class ImportCommandTest {
   void unknownVersionTimesFallBackToSecretTime() {
     String one = metadata(2, 1, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));
     source.respond(LIST, 200, "{'keys':['a']}").respond(METADATA, 200, one)
-        .respond(GET + versionRequest("a", 1), 200, "{'data':{'v':'1'}}").respond(GET + versionRequest("a", 2), 200, "{'data':{'v':'2'}}");
+        .respond(GET + versionRequest("a", 1), 200, "{'data':{'v':'1'}}")
+        .respond(GET + versionRequest("a", 2), 200, "{'data':{'v':'2'}}");
     Result result = run("");
     assertThat(imports()).containsExactly(importRequest("a", 1, "2026-01-01T00:00:00Z", false),
         importRequest("a", 2, "2026-01-01T00:00:00Z", false));
@@ -155,8 +158,10 @@ class ImportCommandTest {
         .respond(POLICIES, 200, "{'policies':[{'name':'p','spiffiedPattern':'x','pathPattern':'y','permissions':[]},"
             + "{'name':'q','spiffiedPattern':'x','pathPattern':'y','permissions':['list','read']},"
             + "{'name':'r','spiffiedPattern':'x','pathPattern':'y','permissions':['read']}]}");
-    target.respond(importRequest("a/b", 1, "2026-01-01T00:00:00Z", false), 409, "{'err':'entity_exists'}", "X-Spike-Message",
-        "version 1 already exists with different values")
+    target
+        .respond(importRequest("a/b", 1, "2026-01-01T00:00:00Z", false), 409, "{'err':'entity_exists'}",
+            "X-Spike-Message",
+            "version 1 already exists with different values")
         .respond(PUT_POLICY, 400, "{'err':'api_bad_request'}", "X-Spike-Message", "permissions must not be empty")
         .respond(POLICIES, 200, "{'policies':[{'name':'q','spiffiedPattern':'x','pathPattern':'y',"
             + "'permissions':['read','list']},{'name':'r','spiffiedPattern':'z','pathPattern':'y','permissions':[]}]}");

@@ -97,7 +97,8 @@ class OperatorCommandsTest {
     assertThat(partial.out()).contains("Shards collected:  1\n", "Shards remaining:  1\n");
     assertThat(nexus.requests).containsExactly(RESTORE + " {'id':2,'shard':" + numbers(171) + "}");
 
-    nexus.respond(RESTORE, 200, "{'collected':1,'remaining':1,'restored':false,'note':'shard 2 was already submitted'}");
+    nexus.respond(RESTORE, 200,
+        "{'collected':1,'remaining':1,'restored':false,'note':'shard 2 was already submitted'}");
     assertThat(shell.run("operator restore").err()).isEqualTo("spike: shard 2 was already submitted\n");
     nexus.respond(RESTORE, 200, "{'collected':2,'remaining':0,'restored':true}");
     assertThat(shell.run("operator restore").out()).contains("SPIKE is now restored and ready to use.");

@@ -149,8 +149,9 @@ class PolicyCommandsTest {
   void historyPrintsAllPages() {
     String history = "/v1/acl/history";
     String admin = "'time':'2026-01-02T03:05:00Z','actor':'spiffe://a/admin'}";
-    nexus.respond(history + " {'name':'p1','from':0}", 200, "{'changes':[{'version':12,'deleted':true,'position':'1.57',"
-        + admin + ",{'version':12,'deleted':false,'position':'1.42'," + admin + "],'next':9}");
+    nexus.respond(history + " {'name':'p1','from':0}", 200,
+        "{'changes':[{'version':12,'deleted':true,'position':'1.57',"
+            + admin + ",{'version':12,'deleted':false,'position':'1.42'," + admin + "],'next':9}");
     nexus.respond(history + " {'name':'p1','from':9}", 200,
         "{'changes':[{'version':11,'deleted':false,'position':'1.9'," + admin + "]}");
     assertDone(shell.run("policy history p1"), """
@@ -210,7 +211,8 @@ class PolicyCommandsTest {
     file("policies/readme.txt", "no policy");
     file("p3.yml",
         "name: p3\nspiffeidPattern: ^spiffe://c$\npathPattern: ^c$\npermissions:\n  - list\ndescription: ignored\n");
-    nexus.respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").respond(PUT, 200, "{}").respond(LINT, 200, NO_FINDINGS);
+    nexus.respond(LIST, 200, "{'policies':[" + P1 + "," + P2 + "]}").respond(PUT, 200, "{}").respond(LINT, 200,
+        NO_FINDINGS);
     assertDone(shell.run("policy apply -f policies -f p3.yml --dry-run"), """
           p1
         ~ p2

@@ -57,7 +57,8 @@ class SpecialCharactersIT {
   private int compared;
 
   private void assertSameValue(String variant, String name, String value, String actual) {
-    assertThat(actual.equals(value)).as("%s of %s gave %s", variant, name, actual.length() > 200 ? "a long value" : actual).isTrue();
+    assertThat(actual.equals(value))
+        .as("%s of %s gave %s", variant, name, actual.length() > 200 ? "a long value" : actual).isTrue();
     compared++;
   }
 
@@ -83,7 +84,8 @@ class SpecialCharactersIT {
         } else {
           run(shell, "secret", variant[0], variant[1], "--", path, variant[2]);
         }
-        assertSameValue(variant[1], name, value, run(shell, "secret", "get", path, "-k", envFile ? "K" : name, "--raw"));
+        assertSameValue(variant[1], name, value,
+            run(shell, "secret", "get", path, "-k", envFile ? "K" : name, "--raw"));
       }
       assertEveryOutputFormat(shell, "ä b/--raw/" + name, name, value);
       assertBase64RoundTrip(shell, name, value);
@@ -107,7 +109,8 @@ class SpecialCharactersIT {
     assertSameValue("-o", name, value, Files.readString(directory.resolve("out")));
     for (String format : List.of("json", "yaml")) {
       assertSameValue(format, name, value, (String) read(run(shell, "secret", "get", path, "-k", name, "-f", format)));
-      assertSameValue(format + " of all", name, value, valueOf(read(run(shell, "secret", "get", path, "-f", format)), name));
+      assertSameValue(format + " of all", name, value,
+          valueOf(read(run(shell, "secret", "get", path, "-f", format)), name));
       assertSameValue(format + " of several", name, value,
           valueOf(((Map<?, ?>) read(run(shell, "secret", "get", "--paths", path, "-f", format))).get(path), name));
     }

@@ -120,7 +120,8 @@ class WorkloadConnectorTest {
   void addrFlagOverridesEnvironment() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_ADDR", Shell.UNREACHABLE.toString());
-    assertThat(shell.run("secret list --addr " + Shell.UNREACHABLE + " --addr " + nexus.address()).out()).isEqualTo("- a\n");
+    assertThat(shell.run("secret list --addr " + Shell.UNREACHABLE + " --addr " + nexus.address()).out())
+        .isEqualTo("- a\n");
   }
 
   @Test

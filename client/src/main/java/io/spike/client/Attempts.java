@@ -303,7 +303,8 @@ final class Attempts implements AutoCloseable {
     private boolean isRetryFutile() {
       if (operation.streamed() != null && outcomeUnknown)
         return true;
-      return !verdictsDiffer && (commonVerdict == Verdict.UNINITIALIZED || commonVerdict == Verdict.UNTRUSTED && settings.oneShot());
+      return !verdictsDiffer
+          && (commonVerdict == Verdict.UNINITIALIZED || commonVerdict == Verdict.UNTRUSTED && settings.oneShot());
     }
 
     private void pauseBetweenRounds(Failure last) {

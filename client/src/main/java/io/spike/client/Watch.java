@@ -154,7 +154,8 @@ public final class Watch implements AutoCloseable {
         String id = options.requestId() == null ? attempts.newRequestId() : options.requestId();
         SpikeException failure = null;
         try {
-          attempts.call(new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, readTimeout)),
+          attempts.call(
+              new Operation(SecretEndpoints.WATCH, target(), null, StreamedCall.receiving(lines, readTimeout)),
               options.withRequestId(id));
         } catch (SpikeException e) {
           failure = !lines.received && (!connectedOnce || isFinal(e)) ? e : null;

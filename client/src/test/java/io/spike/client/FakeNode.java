@@ -96,11 +96,13 @@ final class FakeNode implements AutoCloseable {
     return new FakeNode(authority, NEXUS, Duration.ofMinutes(30), false, script);
   }
 
-  static FakeNode start(DevAuthority authority, SpiffeId id, Function<RecordedRequest, Reply> script) throws IOException {
+  static FakeNode start(DevAuthority authority, SpiffeId id, Function<RecordedRequest, Reply> script)
+      throws IOException {
     return new FakeNode(authority, id, Duration.ofMinutes(30), false, script);
   }
 
-  static FakeNode tokenListener(DevAuthority authority, SpiffeId id, Function<RecordedRequest, Reply> script) throws IOException {
+  static FakeNode tokenListener(DevAuthority authority, SpiffeId id, Function<RecordedRequest, Reply> script)
+      throws IOException {
     return new FakeNode(authority, id, Duration.ofMinutes(30), true, script);
   }
 

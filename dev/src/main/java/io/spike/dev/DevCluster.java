@@ -236,7 +236,8 @@ final class DevCluster implements AutoCloseable {
     return count == 0 ? 3 : count;
   }
 
-  private static void requireMatch(String option, int requested, int actual, DevDirectory directory) throws DevException {
+  private static void requireMatch(String option, int requested, int actual, DevDirectory directory)
+      throws DevException {
     if (requested != 0 && requested != actual) {
       throw new DevException(
           option + " " + requested + " does not match the cluster in " + directory.root() + ", which has " + actual

@@ -24,7 +24,8 @@ record DevProcess(String name, String summary) implements DevVerb {
   @Override
   public int run(Parsed given, PrintWriter out, PrintWriter err) throws CommandException, DevException, IOException {
     String process = given.arguments(1, 1).getFirst();
-    ControlClient.requestOnce(DevVerb.running(given), name, process).forEach(words -> err.println(String.join(" ", words)));
+    ControlClient.requestOnce(DevVerb.running(given), name, process)
+        .forEach(words -> err.println(String.join(" ", words)));
     return ExitCode.OK;
   }
 }

@@ -60,10 +60,12 @@ final class ServerTraining {
       Path configuration = work.resolve("configuration");
       List<String> server = List.of(java.toString(), "@" + dist.resolve("server.flags"), "-cp",
           dist.resolve("lib") + "/*");
-      runTraining(with(server, Child.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration, "-Dspike.dist=" + dist, Spike.class.getName(),
+      runTraining(with(server, Child.C1_ONLY, "-D" + RECORDING_PROPERTY + "=" + configuration, "-Dspike.dist=" + dist,
+          Spike.class.getName(),
           "dev", "--data",
           work.resolve("data").toString(), "--keepers", "1", "--port", PORT), work);
-      finish(with(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache), work);
+      finish(with(server, "-XX:AOTMode=create", "-XX:AOTConfiguration=" + configuration, "-XX:AOTCache=" + cache),
+          work);
     } finally {
       Trees.delete(work);
     }

@@ -145,7 +145,8 @@ class PeerVerificationTest {
     X509Certificate intermediateCa = OURS.sign(intermediate);
     Shape leaf = Shape.of(ID);
     X509Certificate signed = leaf.sign(intermediateCa.getSubjectX500Principal(), intermediate.keys);
-    for (List<X509Certificate> chain : List.of(List.of(signed, intermediateCa), List.of(signed, intermediateCa, OURS.authority))) {
+    for (List<X509Certificate> chain : List.of(List.of(signed, intermediateCa),
+        List.of(signed, intermediateCa, OURS.authority))) {
       SvidSource source = new FixedSource(new Identity(1, SpiffeId.parse(ID), chain, leaf.keys.getPrivate(),
           Map.of("spike.ist", List.of(OURS.authority))));
       assertThat(Handshake.between(source, _ -> true, GOOD, _ -> true)).isNotNull();

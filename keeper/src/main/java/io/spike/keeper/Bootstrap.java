@@ -77,7 +77,8 @@ public final class Bootstrap {
    * @param maxBackoff the maximum backoff
    */
   record RetryPolicy(Duration perKeeper, Duration initialBackoff, Duration maxBackoff) {
-    static final RetryPolicy DEFAULT = new RetryPolicy(Duration.ofSeconds(30), Duration.ofMillis(500), Duration.ofSeconds(10));
+    static final RetryPolicy DEFAULT = new RetryPolicy(Duration.ofSeconds(30), Duration.ofMillis(500),
+        Duration.ofSeconds(10));
 
     Duration pause(int attempt) {
       return Backoff.of(initialBackoff, maxBackoff).delay(attempt);

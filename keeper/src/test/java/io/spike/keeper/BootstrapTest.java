@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class BootstrapTest {
 
-  private static final Bootstrap.RetryPolicy QUICK = new Bootstrap.RetryPolicy(Duration.ofSeconds(20), Duration.ofMillis(20),
+  private static final Bootstrap.RetryPolicy QUICK = new Bootstrap.RetryPolicy(Duration.ofSeconds(20),
+      Duration.ofMillis(20),
       Duration.ofMillis(100));
 
   private final List<String> progress = Collections.synchronizedList(new ArrayList<>());
@@ -126,8 +127,10 @@ class BootstrapTest {
   @Test
   void unreachableNexusChangesNothing() throws Exception {
     var unreachable = KeeperFixture.unusedAddress();
-    assertFails(Kind.UNREACHABLE, () -> bootstrap(own, KeeperFixture.addresses(keepers), List.of(unreachable), 3, Duration.ofMillis(300),
-        false).run(), unreachable.toString(), "nothing was changed");
+    assertFails(Kind.UNREACHABLE,
+        () -> bootstrap(own, KeeperFixture.addresses(keepers), List.of(unreachable), 3, Duration.ofMillis(300),
+            false).run(),
+        unreachable.toString(), "nothing was changed");
     assertThat(keepers).allSatisfy(keeper -> assertThat(keeper.state().wire()).isEqualTo("empty"));
   }
 
@@ -146,7 +149,8 @@ class BootstrapTest {
         "3 Keepers for 5 shards");
     assertFails(Kind.CONFIGURATION, () -> bootstrap(own, addresses, List.of(), 3, KeeperFixture.TIMEOUT, false).run(),
         "no Nexus address");
-    assertFails(Kind.WRONG_ROLE, () -> bootstrap(fixture.nexus(), addresses, nodes, 3, KeeperFixture.TIMEOUT, false).run(),
+    assertFails(Kind.WRONG_ROLE,
+        () -> bootstrap(fixture.nexus(), addresses, nodes, 3, KeeperFixture.TIMEOUT, false).run(),
         "spiffe://spike.ist/spike/nexus");
   }
 

@@ -69,13 +69,16 @@ class EncryptedShardsTest {
 
   @Test
   void shardOfClosedEpochIsRemovedFromFile() throws Exception {
-    try (KeeperFixture fixture = new KeeperFixture(); SecretBytes old = KeeperFixture.filled(7); SecretBytes next = KeeperFixture.filled(8)) {
+    try (KeeperFixture fixture = new KeeperFixture();
+        SecretBytes old = KeeperFixture.filled(7);
+        SecretBytes next = KeeperFixture.filled(8)) {
       KeeperServer keeper = keeper(fixture);
       KeeperClient nexus = fixture.client(fixture.nexus(), List.of(KeeperFixture.address(keeper)));
       nexus.contribute(1, old, 1, 0);
       nexus.contribute(1, next, 2, 1);
-      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> Files.exists(file) && restoredShards().copy(1) != null
-          && restoredShards().copy(2) != null);
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT)
+          .until(() -> Files.exists(file) && restoredShards().copy(1) != null
+              && restoredShards().copy(2) != null);
       nexus.contribute(1, next, 2, 0);
     }
     assertThat(restoredShards().copy(1)).isNull();
@@ -111,7 +114,8 @@ class EncryptedShardsTest {
   }
 
   private KeeperServer keeper(KeeperFixture fixture) throws IOException {
-    return fixture.manage(KeeperServer.start(KeeperFixture.loopback(0), null, fixture.identity("/spike/keeper"), fixture.roles, fixture.audit(),
+    return fixture.manage(KeeperServer.start(KeeperFixture.loopback(0), null, fixture.identity("/spike/keeper"),
+        fixture.roles, fixture.audit(),
         new KeeperSettings.Encrypter(encrypter, file)));
   }
 

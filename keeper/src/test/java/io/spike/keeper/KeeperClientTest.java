@@ -66,7 +66,8 @@ class KeeperClientTest {
   @Test
   void rejectsServerWithoutKeeperIdentity() throws Exception {
     var impostor = fixture
-        .manage(KeeperServer.start(KeeperFixture.loopback(0), null, fixture.identity("/spike/nexus/x"), fixture.roles, fixture.audit()));
+        .manage(KeeperServer.start(KeeperFixture.loopback(0), null, fixture.identity("/spike/nexus/x"), fixture.roles,
+            fixture.audit()));
     var client = fixture.client(fixture.nexus(), List.of(KeeperFixture.address(impostor)));
     assertFails(Kind.UNREACHABLE, () -> client.contribute(1, KeeperFixture.filled(1), false));
     assertThat(impostor.state().wire()).isEqualTo("empty");

@@ -126,7 +126,8 @@ class KeeperServerTest {
 
   @Test
   void bodyAbove64KibReturns413() throws Exception {
-    var response = KeeperFixture.post(nexus, base, CONTRIBUTE, "{\"shard\":[1]}" + " ".repeat(KeeperServer.MAX_BODY_BYTES));
+    var response = KeeperFixture.post(nexus, base, CONTRIBUTE,
+        "{\"shard\":[1]}" + " ".repeat(KeeperServer.MAX_BODY_BYTES));
     assertThat(response.statusCode()).isEqualTo(413);
     assertThat(response.body()).isEqualTo(BAD);
     assertThat(response.headers().firstValue("X-Spike-Message").orElseThrow()).contains("65536");
@@ -136,17 +137,20 @@ class KeeperServerTest {
   @Test
   void forcedBootstrapReplacesOnlyBootstrapShards() throws Exception {
     assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
-    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).as("same shard again").isEqualTo(200);
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).as("same shard again")
+        .isEqualTo(200);
     var refused = KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2));
     assertThat(refused.statusCode()).isEqualTo(409);
     assertThat(refused.body()).isEqualTo("{\"err\":\"entity_exists\"}");
     assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(1));
 
-    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode()).isEqualTo(200);
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode())
+        .isEqualTo(200);
     assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(2));
 
     assertThat(KeeperFixture.post(nexus, base, CONTRIBUTE, shard(3)).statusCode()).isEqualTo(200);
-    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(4), "X-Spike-Force", "true").statusCode()).isEqualTo(409);
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(4), "X-Spike-Force", "true").statusCode())
+        .isEqualTo(409);
     assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(3)).statusCode()).isEqualTo(200);
     assertThat(KeeperFixture.post(nexus, base, SHARD, "{}").body()).contains(numbers(3));
   }
@@ -155,15 +159,18 @@ class KeeperServerTest {
   void forceCannotReplaceShardConfirmedByNexus() throws Exception {
     KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1));
     KeeperFixture.post(nexus, base, CONTRIBUTE, shard(1));
-    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode()).isEqualTo(409);
+    assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode())
+        .isEqualTo(409);
   }
 
   @Test
   void removedBundleRejectsPeerOnOpenConnection() throws Exception {
     var source = fixture.authority.svidSource(io.spike.identity.SpiffeId.parse("spiffe://spike.ist/spike/keeper"));
     fixture.manage(source);
-    var guarded = fixture.manage(KeeperServer.start(KeeperFixture.loopback(0), null, source, fixture.roles, fixture.audit()));
-    assertThat(KeeperFixture.post(nexus, KeeperFixture.address(guarded), CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
+    var guarded = fixture
+        .manage(KeeperServer.start(KeeperFixture.loopback(0), null, source, fixture.roles, fixture.audit()));
+    assertThat(KeeperFixture.post(nexus, KeeperFixture.address(guarded), CONTRIBUTE, shard(1)).statusCode())
+        .isEqualTo(200);
     source.replaceBundles(java.util.Map.of());
     assertThat(KeeperFixture.post(nexus, KeeperFixture.address(guarded), SHARD, "{}").statusCode()).isEqualTo(401);
   }

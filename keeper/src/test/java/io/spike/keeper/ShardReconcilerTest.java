@@ -134,7 +134,8 @@ class ShardReconcilerTest {
   @Test
   void rotationIsRejectedIfSingleSlotKeepersRiskKey() throws Exception {
     var single = fixture.manage(new SingleSlotKeeper(fixture));
-    var mixed = fixture.client(fixture.nexus(), List.of(single.address(), KeeperFixture.address(keepers.get(1)), KeeperFixture.unusedAddress()));
+    var mixed = fixture.client(fixture.nexus(),
+        List.of(single.address(), KeeperFixture.address(keepers.get(1)), KeeperFixture.unusedAddress()));
     assertThat(ShardReconciler.findRotationRisk(mixed, 2)).as("2k - 1 Keepers").isEmpty();
     assertThat(ShardReconciler.findRotationRisk(client, 3)).as("two slots each").isEmpty();
     assertThat(ShardReconciler.findRotationRisk(mixed, 3))
@@ -238,7 +239,8 @@ class ShardReconcilerTest {
     keepers.get(2).close();
     try (var reconciler = newReconciler()) {
       reconciler.start(NEVER, Duration.ofMillis(20));
-      Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> states(reconciler).contains(KeeperState.UNREACHABLE));
+      Awaitility.await().atMost(KeeperFixture.TIMEOUT)
+          .until(() -> states(reconciler).contains(KeeperState.UNREACHABLE));
       keepers.set(2, fixture.keeperAt(port));
       Awaitility.await().atMost(KeeperFixture.TIMEOUT).until(() -> keepers.get(2).state() == KeeperState.HOLDS_SHARD);
     }

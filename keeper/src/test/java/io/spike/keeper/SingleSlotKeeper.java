@@ -27,7 +27,8 @@ final class SingleSlotKeeper implements AutoCloseable {
   private volatile boolean unavailable;
 
   SingleSlotKeeper(KeeperFixture fixture) throws IOException {
-    var settings = MtlsServer.Settings.of("keeper", KeeperFixture.loopback(0), fixture.identity("/spike/keeper"), _ -> true, 1 << 16);
+    var settings = MtlsServer.Settings.of("keeper", KeeperFixture.loopback(0), fixture.identity("/spike/keeper"),
+        _ -> true, 1 << 16);
     this.server = MtlsServer.start(settings, new Handler.Abstract() {
       @Override
       public boolean handle(Request request, Response response, Callback callback) throws Exception {
@@ -36,7 +37,9 @@ final class SingleSlotKeeper implements AutoCloseable {
           return true;
         }
         byte[] body = MtlsRequest.readBody(request);
-        byte[] reply = Routes.KEEPER_SHARD.equals(request.getHttpURI().getPath()) ? readShard(response) : storeShard(body);
+        byte[] reply = Routes.KEEPER_SHARD.equals(request.getHttpURI().getPath())
+            ? readShard(response)
+            : storeShard(body);
         response.write(true, ByteBuffer.wrap(reply), callback);
         return true;
       }

@@ -34,7 +34,8 @@ final class HeapWatch {
     ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isCollectionUsageThresholdSupported())
         // Long-lived objects are in the largest pool.
-        .max(Comparator.comparingLong(pool -> pool.getUsage().getMax())).ifPresent(pool -> watch(pool, fraction, warning));
+        .max(Comparator.comparingLong(pool -> pool.getUsage().getMax()))
+        .ifPresent(pool -> watch(pool, fraction, warning));
   }
 
   private static void watch(MemoryPoolMXBean pool, double fraction, Consumer<String> warning) {

@@ -139,7 +139,8 @@ public final class NexusNode implements AutoCloseable {
     }
   }
 
-  private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream, UnaryOperator<RaftSettings> adjustSettings,
+  private NexusNode(NexusConfig config, SvidSource identity, AuditStream auditStream,
+      UnaryOperator<RaftSettings> adjustSettings,
       StartedComponents components) throws IOException {
     this.components = components;
     ClusterMember self = config.self();
@@ -196,7 +197,8 @@ public final class NexusNode implements AutoCloseable {
     UnsealLoop unsealing = components.add(new UnsealLoop(store, reader, collector));
     TenantKeyShards holders = components.add(new TenantKeyShards(store, raft, reader, writer, id));
     Restoration restoration = components.add(new Restoration(store, raft, reader, writer, holders));
-    raft.setTaskHandler(request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.handlePeerRequest(request));
+    raft.setTaskHandler(
+        request -> JournalDrain.isRequest(request) ? drain.handle() : restoration.handlePeerRequest(request));
 
     // Periodic tasks.
     components.add(new CheckpointTask(store, raft, clock, id));

@@ -61,7 +61,8 @@ class AuditExposureIT {
     admin.ok("/v1/secrets/write", "{'path':'" + path + "','patch':true,'values':{'note':'b'}}");
     assertRotationDebt(2, "password");
     AuditCaller auditor = new AuditCaller(cluster, AuditCaller.SCOPED + "exposure/role/auditor");
-    assertThat(rotationDebt(auditor, "{}")).extracting(SecretUse::carried).containsExactly(new Carried(2, 1, List.of(), false));
+    assertThat(rotationDebt(auditor, "{}")).extracting(SecretUse::carried)
+        .containsExactly(new Carried(2, 1, List.of(), false));
     assertThat(auditor.ok("/v1/audit/uses", "{}").body()).doesNotContain("canary", "password");
 
     admin.put(path, "{'password':'canary-new','note':'a'}");

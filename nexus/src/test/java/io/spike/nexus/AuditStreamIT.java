@@ -54,7 +54,8 @@ class AuditStreamIT {
 
     outsider.post("/v1/store/secrets?action=get", "{\"path\":\"audited/denied\"}");
 
-    assertThat(awaitLines(cluster, "audited/denied", 1)).singleElement().asString().contains("\"State\":\"audit-errored\"",
+    assertThat(awaitLines(cluster, "audited/denied", 1)).singleElement().asString().contains(
+        "\"State\":\"audit-errored\"",
         "\"Err\":\"access_unauthorized: secret get denied for " + TestCluster.OUTSIDER + "/audited: ",
         "\"Status\":401", "\"Rule\":\"\"");
   }

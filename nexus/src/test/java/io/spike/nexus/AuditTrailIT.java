@@ -206,7 +206,8 @@ class AuditTrailIT {
 
     AuditRecord own = page(node, "{\"tenant\":\"trail-same\",\"operation\":\"policy put\"}").records().getFirst();
     assertThat(uses("{\"actor\":\"" + app + "\"}")).extracting(SecretUse::grant).containsExactly(own.position());
-    WhoCanAnswer whoCan = call(node, "/v1/audit/who-can", "{\"path\":\"" + secret + "\"}", AuditUseCodecs.WHO_CAN_ANSWER);
+    WhoCanAnswer whoCan = call(node, "/v1/audit/who-can", "{\"path\":\"" + secret + "\"}",
+        AuditUseCodecs.WHO_CAN_ANSWER);
     assertThat(whoCan.identities()).filteredOn(each -> each.actor().equals(app)).extracting(WhoCanAnswer.Able::grant)
         .containsExactly(own.position());
   }

@@ -107,7 +107,8 @@ class BackupIT {
       });
       Path aside = data.resolve("aside");
       Files.move(target, aside);
-      TestCluster.await("the status reports the missing target", () -> status(cluster).contains(target + " does not exist"));
+      TestCluster.await("the status reports the missing target",
+          () -> status(cluster).contains(target + " does not exist"));
       write(cluster, "backup/refused", "goes on");
       Files.move(aside, target);
       TestCluster.await("backups succeed again", () -> !status(cluster).contains(target.toString()));

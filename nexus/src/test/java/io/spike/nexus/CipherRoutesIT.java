@@ -114,7 +114,8 @@ class CipherRoutesIT {
     assertThat(json.header("X-Spike-Message")).isEqualTo("plaintext must be at most 65536 bytes, not 65537");
     byte[] blob = new byte[13 + LIMIT + 17];
     blob[0] = 1;
-    for (Response response : new Response[]{pilot.octets(DECRYPT, blob), pilot.post(DECRYPT, decryptRequest(1, blob))}) {
+    for (Response response : new Response[]{pilot.octets(DECRYPT, blob),
+        pilot.post(DECRYPT, decryptRequest(1, blob))}) {
       assertResponse(response, 400, "{\"plaintext\":null,\"err\":\"api_bad_request\"}");
       assertThat(response.header("X-Spike-Message"))
           .startsWith("ciphertext must be at most 65552 bytes, including its tag");
@@ -206,10 +207,13 @@ class CipherRoutesIT {
     assertResponse(pepsi.octets(DECRYPT, blob), 200, "secret of pepsi");
     assertResponse(coke.octets(DECRYPT, blob), 400, "decryption failed\n");
     assertResponse(pilot.octets(DECRYPT, blob), 400, "decryption failed\n");
-    assertResponse(pilot.post(DECRYPT, decryptRequest(1, blob)), 500, "{\"plaintext\":null,\"err\":\"api_internal_error\"}");
-    assertResponse(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/nobody/app").octets(DECRYPT, blob), 400,
+    assertResponse(pilot.post(DECRYPT, decryptRequest(1, blob)), 500,
+        "{\"plaintext\":null,\"err\":\"api_internal_error\"}");
+    assertResponse(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/nobody/app").octets(DECRYPT, blob),
+        400,
         "decryption failed\n");
-    assertResponse(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/NoName/app").octets(ENCRYPT, blob), 404,
+    assertResponse(cluster.client(cluster.follower(), "spiffe://spike.ist/tenant/NoName/app").octets(ENCRYPT, blob),
+        404,
         "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"api_not_found\"}");
     assertThat(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"cipher-tenants\"}").status()).isEqualTo(200);
   }
@@ -239,10 +243,12 @@ class CipherRoutesIT {
   void importRejectsBadKeyTenantOrCaller(TestCluster cluster) throws Exception {
     String key = base64(Crypto.random(32));
     String errorPrefix = "{\"imported\":false,\"err\":\"";
-    assertResponse(cluster.client(0, LITE).post(IMPORT, "{\"key\":\"" + key + "\"}"), 401, errorPrefix + "access_unauthorized\"}");
+    assertResponse(cluster.client(0, LITE).post(IMPORT, "{\"key\":\"" + key + "\"}"), 401,
+        errorPrefix + "access_unauthorized\"}");
     assertResponse(pilot.post(IMPORT, "{\"key\":\"AAAA\"}"), 400, errorPrefix + "api_bad_request\"}");
     assertResponse(pilot.post(IMPORT, "{}"), 400, errorPrefix + "api_bad_request\"}");
-    assertResponse(pilot.post(IMPORT, "{\"tenant\":\"A\",\"key\":\"" + key + "\"}"), 400, errorPrefix + "api_bad_request\"}");
+    assertResponse(pilot.post(IMPORT, "{\"tenant\":\"A\",\"key\":\"" + key + "\"}"), 400,
+        errorPrefix + "api_bad_request\"}");
     byte[] root = cluster.node(0).store().keys().rootKey().copy();
     Response rootKeyImport = pilot.post(IMPORT, "{\"key\":\"" + base64(root) + "\"}");
     assertResponse(rootKeyImport, 400, errorPrefix + "api_bad_request\"}");

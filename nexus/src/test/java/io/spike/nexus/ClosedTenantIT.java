@@ -83,7 +83,8 @@ class ClosedTenantIT {
     ok(superuser.post("/v1/acl/policy?action=delete", "{\"id\":\"vaulted by the operator\"}"));
     ok(pilot.post("/v1/acl/policy?action=delete", "{\"id\":\"vaulted by its pilot\"}"));
 
-    assertThat(superuser.post(TENANTS + "?action=open", NAME).status()).as("the operator cannot open the tenant").isEqualTo(400);
+    assertThat(superuser.post(TENANTS + "?action=open", NAME).status()).as("the operator cannot open the tenant")
+        .isEqualTo(400);
     assertThat(superuser.post(TENANTS + "?action=update", "{\"name\":\"vaulted\",\"closedToOperator\":false}").status())
         .isEqualTo(400);
     ok(pilot.post(TENANTS + "?action=open", NAME));

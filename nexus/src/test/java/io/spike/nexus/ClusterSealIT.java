@@ -114,7 +114,8 @@ class ClusterSealIT {
   private static void awaitWiped(TestCluster cluster) {
     TestCluster.await("all nodes are sealed", () -> {
       for (int i = 0; i < 3; i++) {
-        if (cluster.node(i).state().seal() != SealState.SEALED_BY_OPERATOR || cluster.node(i).store().unsealing().isUnsealed()) {
+        if (cluster.node(i).state().seal() != SealState.SEALED_BY_OPERATOR
+            || cluster.node(i).store().unsealing().isUnsealed()) {
           return false;
         }
       }

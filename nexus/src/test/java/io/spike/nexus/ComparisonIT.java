@@ -53,7 +53,8 @@ class ComparisonIT {
       for (int i = 0; i < 5; i++) {
         put(cluster, healthy, "later-" + i);
       }
-      await("the other nodes report it", () -> status(cluster, healthy).contains("no response; its state at position 1."));
+      await("the other nodes report it",
+          () -> status(cluster, healthy).contains("no response; its state at position 1."));
       assertThat(status(cluster, healthy)).contains("differs from the majority, so it will fence itself");
       assertThat(cluster.halts()).containsOnlyKeys(corrupted);
       assertRecovers(cluster, corrupted, healthy);

@@ -87,8 +87,9 @@ class CrossTenantMatrixIT {
         ? client.get(target)
         : route.octets()
             ? client.octets(target, new byte[64])
-            : client.post(target, REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
-                .replace("SEQUENCE", sequence)));
+            : client.post(target,
+                REQUEST_BODY.replace("PATH", root(tenant)).replace("NAME", tenant.isEmpty() ? "db" : tenant)
+                    .replace("SEQUENCE", sequence)));
   }
 
   private static Query vault(Operation operation, String text) {

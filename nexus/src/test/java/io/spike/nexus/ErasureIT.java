@@ -62,7 +62,8 @@ class ErasureIT {
       // The node either replays the log padding that the others got, or the leader pads the log again.
       Awaitility.await("the node serves requests").atMost(LIMIT).until(() -> {
         boolean serves = restarted.state().isServing();
-        assertThat(serves && !hasErased(cluster, "nexus-" + (stopped + 1))).as("serves requests before it has erased").isFalse();
+        assertThat(serves && !hasErased(cluster, "nexus-" + (stopped + 1))).as("serves requests before it has erased")
+            .isFalse();
         return serves;
       });
       awaitErased(cluster, 3);

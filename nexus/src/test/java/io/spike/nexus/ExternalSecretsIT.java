@@ -47,7 +47,6 @@ class ExternalSecretsIT {
     return value.text();
   }
 
-
   @Test
   void vaultProviderPushesReadsFindsAndDeletes() throws Exception {
     String login = cluster.client(0, TestCluster.SUPERUSER).text("PUT", "/v1/auth/cert/login", "null").body();
@@ -100,7 +99,6 @@ class ExternalSecretsIT {
     return names;
   }
 
-
   /** The URL of examples/external-secrets/webhook.yaml, without {@code unwrap=false}. */
   private String webhook(int status, String key, String property, String... headers) throws Exception {
     String path = "/secrets/" + URLEncoder.encode(key, StandardCharsets.UTF_8) + "?version=&property="
@@ -128,7 +126,8 @@ class ExternalSecretsIT {
     assertThat(webhook(200, "db/a b+c", "n", web)).isEqualTo("{\"value\":\"1234567890123456789\"}");
     assertThat(webhook(200, "db/a b+c", "", web))
         .isEqualTo("{\"value\":{\"user\":\"u\",\"n\":\"1234567890123456789\",\"o\":\"{\\\"a\\\":1}\"}}");
-    assertThat(webhook(200, "ca", "", global)).as("a secret whose only key is 'value'").isEqualTo("{\"value\":\"PEM\"}");
+    assertThat(webhook(200, "ca", "", global)).as("a secret whose only key is 'value'")
+        .isEqualTo("{\"value\":\"PEM\"}");
     assertThat(webhook(200, "clusters/prod/global_secrets/ca", "value", "X-Vault-Token", svid)).contains("PEM");
 
     assertThat(webhook(400, "db/a b+c", "none", web)).as("a 404 would delete the copy")

@@ -63,7 +63,8 @@ class ImportRouteIT {
             + "\"updatedTime\":\"2026-01-06T08:00:00.123456789Z\",\"maxVersions\":3}}");
     assertResponse(follower.post(PUT, "{\"path\":\"imported/a\",\"values\":{\"v\":\"ours\"}}"), 200, "{}");
     assertResponse(follower.post(GET, "{\"path\":\"imported/a\",\"version\":7}"), 200, "{\"data\":{\"v\":\"ours\"}}");
-    assertThat(follower.post(GET, "{\"path\":\"imported/a\",\"version\":2}").status()).as("the oldest version was pruned")
+    assertThat(follower.post(GET, "{\"path\":\"imported/a\",\"version\":2}").status())
+        .as("the oldest version was pruned")
         .isEqualTo(404);
   }
 
@@ -116,7 +117,8 @@ class ImportRouteIT {
   @Test
   void conflictingImportIsRejected() throws Exception {
     assertResponse(follower.post(IMPORT, version("imported/d", 3, "")), 200, IMPORTED);
-    assertRefused(follower.post(IMPORT, version("imported/d", 3, ",\"values\":{\"v\":\"other\"}")), 409, "entity_exists",
+    assertRefused(follower.post(IMPORT, version("imported/d", 3, ",\"values\":{\"v\":\"other\"}")), 409,
+        "entity_exists",
         "version 3 already exists with different values");
     assertRefused(follower.post(IMPORT, version("imported/d", 2, "")), 409, "entity_exists",
         "cannot import version 2: the latest version is already 3, and version numbers can only increase");
@@ -151,7 +153,8 @@ class ImportRouteIT {
         "maxVersions must be 1 to 10000, or 0, not 10001");
     assertRefused(follower.post(IMPORT, version("imported/e", 1, ",\"createdTime\":\"0001-01-01T00:00:00Z\"")), 400,
         "api_bad_request", "createdTime must be a time after 1970-01-01 and before 2262-01-01");
-    assertRefused(follower.post(IMPORT, version("imported/e", 1, ",\"secretCreatedTime\":\"2262-01-01T00:00:00Z\"")), 400,
+    assertRefused(follower.post(IMPORT, version("imported/e", 1, ",\"secretCreatedTime\":\"2262-01-01T00:00:00Z\"")),
+        400,
         "api_bad_request", "secretCreatedTime must be a time after 1970-01-01 and before 2262-01-01");
     assertThat(follower.post(IMPORT, version("tenants/UPPER/e", 1, "")).status()).isEqualTo(400);
     assertThat(follower.post(IMPORT, version("imported/e", 1, ",\"values\":{\"a\\nb\":\"\"}")).status()).isEqualTo(400);

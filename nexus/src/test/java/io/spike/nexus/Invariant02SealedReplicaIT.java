@@ -65,7 +65,8 @@ class Invariant02SealedReplicaIT {
 
       EventStore open = cluster.node(cluster.leader()).store();
       assertThat(sealed.unsealing().unseal(open.keys().rootKey().duplicate())).isTrue();
-      assertThat(sealed.secrets().paths("", sealed.state())).hasSize(21).isEqualTo(open.secrets().paths("", open.state()));
+      assertThat(sealed.secrets().paths("", sealed.state())).hasSize(21)
+          .isEqualTo(open.secrets().paths("", open.state()));
     }
   }
 

@@ -41,7 +41,8 @@ class Invariant07DenialsRecordedIT {
   private static List<OpenedDescriptor> descriptorsSince(EventStore store, long sequence, String actor) {
     return LongStream.rangeClosed(sequence + 1, store.state().sequence())
         .filter(at -> store.log().entry(at).map(Entry::event).orElseThrow() instanceof AuditEvent.AccessDenied)
-        .mapToObj(at -> store.history().descriptor(at).orElseThrow()).filter(descriptor -> descriptor.actor().equals(actor)).toList();
+        .mapToObj(at -> store.history().descriptor(at).orElseThrow())
+        .filter(descriptor -> descriptor.actor().equals(actor)).toList();
   }
 
   @Test
@@ -91,7 +92,8 @@ class Invariant07DenialsRecordedIT {
       List<OpenedDescriptor> descriptors = descriptorsSince(cluster.leaderStore(), before, id);
       assertThat(descriptors).as(target).hasSize(1);
       assertThat(descriptors.getFirst().operation()).as(target).isEqualTo(route.operation().word());
-      assertThat(descriptors.getFirst().policy()).as(target).matches("no policy allows [a-z]+|not of role /spike/[a-z/]+");
+      assertThat(descriptors.getFirst().policy()).as(target)
+          .matches("no policy allows [a-z]+|not of role /spike/[a-z/]+");
     }
     assertThat(routes).as("includes a route with a binary body").anyMatch(route -> route.octets());
   }

@@ -98,8 +98,9 @@ class Invariant10CurrentPermissionsIT {
       throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "overtaken-" + leads;
-    Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), deadline(), racingWithTenantCreation(node, name,
-        _ -> new Writer.Authorized(node.store().tenants().number(name).orElseThrow(), ALICE)));
+    Outcome.Accepted accepted = writer(node).write("r-" + name, List.of(mutation()), deadline(),
+        racingWithTenantCreation(node, name,
+            _ -> new Writer.Authorized(node.store().tenants().number(name).orElseThrow(), ALICE)));
     int tenant = node.store().tenants().number(name).orElseThrow();
     assertThat(authorizedOn).hasSize(2);
     assertThat(authorizedOn.get(0).authorization(tenant)).isZero();
@@ -115,9 +116,10 @@ class Invariant10CurrentPermissionsIT {
   void writeDeniedOnReauthorizationLeavesNoEntry(boolean leads, TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, leads);
     String name = "revoked-" + leads;
-    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), deadline(), racingWithTenantCreation(node, name, _ -> {
-      throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "not any more");
-    }))).isInstanceOf(Failure.class).hasMessage("not any more");
+    assertThatThrownBy(() -> writer(node).write("r-" + name, List.of(mutation()), deadline(),
+        racingWithTenantCreation(node, name, _ -> {
+          throw Failure.of(ErrorCode.ACCESS_UNAUTHORIZED, "not any more");
+        }))).isInstanceOf(Failure.class).hasMessage("not any more");
     assertThat(authorizedOn).hasSize(2);
     assertNothingWritten(cluster, name);
   }
@@ -201,7 +203,8 @@ class Invariant10CurrentPermissionsIT {
   }
 
   /** Reads {@code path} while a tenant is created. Returns the state on which the result was authorized. */
-  private LogState readWhileCreatingTenant(NexusNode node, TestCluster cluster, String path, String newTenant) throws Exception {
+  private LogState readWhileCreatingTenant(NexusNode node, TestCluster cluster, String path, String newTenant)
+      throws Exception {
     return reader(node).read(call(cluster, path, newTenant), view -> {
       authorizedOn.add(view.state());
       if (authorizedOn.size() == 1) {

@@ -29,8 +29,9 @@ class Invariant10PoliciesIT {
   private static final String NAME = "bob-may";
 
   private static void grant(RawHttps pilot, String permission) throws Exception {
-    Response response = pilot.post(POLICY, "{\"name\":\"" + NAME + "\",\"spiffeidPattern\":\"^" + BOB.replace(".", "\\\\.")
-        + "$\",\"pathPattern\":\"^revoked/.*$\",\"permissions\":[\"" + permission + "\"]}");
+    Response response = pilot.post(POLICY,
+        "{\"name\":\"" + NAME + "\",\"spiffeidPattern\":\"^" + BOB.replace(".", "\\\\.")
+            + "$\",\"pathPattern\":\"^revoked/.*$\",\"permissions\":[\"" + permission + "\"]}");
     assertThat(response.status()).isEqualTo(200);
   }
 

@@ -85,7 +85,8 @@ class JournalTaskIT {
         journal.append(KEYLESS_TENANT, new byte[]{1, 2, 3});
         journal.append(SYSTEM, encrypted(store, "", "first"));
         awaitNumber(store, SYSTEM, 1);
-        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == KEYLESS_RECORD_BYTES);
+        TestCluster.await("only the record without keys is pending",
+            () -> journal.backlog().bytes() == KEYLESS_RECORD_BYTES);
 
         refuseNext.set(true);
         journal.append(acme, encrypted(store, "acme", "refused"));
@@ -105,7 +106,8 @@ class JournalTaskIT {
             assertThat(refused.path()).startsWith("record 1 of tenant " + acme + " ");
             assertThat(refused.outcome()).startsWith("lost: the log refuses");
           }, closed -> {
-            assertThat(closed.path()).startsWith("record 1 of tenant " + Integer.toUnsignedString(KEYLESS_TENANT) + " ");
+            assertThat(closed.path())
+                .startsWith("record 1 of tenant " + Integer.toUnsignedString(KEYLESS_TENANT) + " ");
             assertThat(closed.outcome()).isEqualTo("lost: its tenant's keys did not open");
           });
     }
@@ -127,7 +129,8 @@ class JournalTaskIT {
       try (Journal journal = Journal.open(journalDirectory, Instant::now, _ -> 0);
           JournalTask _ = new JournalTask(journal, store, writer, Instant::now, NODE,
               "spiffe://spike.ist/spike/nexus/9", _ -> RecordingMode.FULL)) {
-        TestCluster.await("only the record without keys is pending", () -> journal.backlog().bytes() == KEYLESS_RECORD_BYTES);
+        TestCluster.await("only the record without keys is pending",
+            () -> journal.backlog().bytes() == KEYLESS_RECORD_BYTES);
       }
       assertThat(recorded(store)).filteredOn(record -> record.operation().equals("record answers"))
           .extracting(AccessRecord::path)

@@ -49,7 +49,9 @@ final class KvApi implements Api {
   KvApi(SecretService secrets, Map<String, SpiffeId> tokens) {
     this.tokens = tokens;
     this.routes = new PathTable<>(Map.of(ROOT + "data/{path...}", Map.of(
-        "GET", new Route<>(Operation.SECRET_GET, KvApi::tenantPath, TenantPath::full, (call, path) -> get(secrets, call, path)),
+        "GET",
+        new Route<>(Operation.SECRET_GET, KvApi::tenantPath, TenantPath::full,
+            (call, path) -> get(secrets, call, path)),
         "PUT", new Route<>(Operation.SECRET_PUT, KvApi::putRequest, PutRequest::full, (call, put) -> {
           Result<Long> version = secrets.put(call, put.path, put.json);
           return new HttpResponse(200, JSON, ("{\"version\":" + version.value() + "}").getBytes(UTF_8),
@@ -57,7 +59,8 @@ final class KvApi implements Api {
         }).checked(put -> SecretPaths.fault(put.full())),
         "DELETE", new Route<>(Operation.SECRET_DELETE, KvApi::tenantPath, TenantPath::full,
             (call, path) -> new HttpResponse(204, "", new byte[0], secrets
-                .change(call, path, VersionSelection.CURRENT, VersionChange.of(Action.DELETE, List.of())).position())))));
+                .change(call, path, VersionSelection.CURRENT, VersionChange.of(Action.DELETE, List.of()))
+                .position())))));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // never compared

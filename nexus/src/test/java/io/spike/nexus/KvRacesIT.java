@@ -81,7 +81,8 @@ class KvRacesIT {
       assertThat(patchRacingWith(deleted, cas, () -> other.change(deleted, Action.DELETE, List.of())))
           .as("the deleted version").isEqualTo(1);
       String destroyed = "races/destroyed" + cas.isPresent();
-      assertThat(patchRacingWith(destroyed, cas, () -> other.change(destroyed, Action.DESTROY, List.of(1L)))).isEqualTo(1);
+      assertThat(patchRacingWith(destroyed, cas, () -> other.change(destroyed, Action.DESTROY, List.of(1L))))
+          .isEqualTo(1);
       String removed = "races/removed" + cas.isPresent();
       assertThatThrownBy(() -> patchRacingWith(removed, cas, () -> remove(removed))).isInstanceOf(Failure.class);
       for (String path : List.of(deleted, destroyed, removed)) {
@@ -129,7 +130,8 @@ class KvRacesIT {
 
   @Test
   void patchWithFutureCasConflicts() {
-    assertThatThrownBy(() -> patchRacingWith("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
+    assertThatThrownBy(
+        () -> patchRacingWith("races/ahead", OptionalLong.of(2), () -> other.write("races/ahead", "new", ANY)))
         .satisfies(KvCaller::assertConflict);
   }
 

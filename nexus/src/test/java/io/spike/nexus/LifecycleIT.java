@@ -136,7 +136,8 @@ class LifecycleIT {
       Instant far = Instant.now().plusSeconds(600);
       TestCluster.await("requests stop waiting for an election",
           () -> cluster.node(survivor).raft().shortenWithoutQuorum(far).isBefore(far));
-      Response refused = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT, "{\"path\":\"there\",\"values\":{}}");
+      Response refused = cluster.client(survivor, TestCluster.SUPERUSER).post(PUT,
+          "{\"path\":\"there\",\"values\":{}}");
       assertThat(refused.header("X-Spike-Reason")).isEqualTo("no-leader");
       assertThat(refused.header("X-Spike-Message")).contains("lost quorum", "spike status");
     }

@@ -54,7 +54,8 @@ class MembershipIT {
     }
   }
 
-  private static RawHttps.Response change(TestCluster cluster, int node, String action, String name) throws IOException {
+  private static RawHttps.Response change(TestCluster cluster, int node, String action, String name)
+      throws IOException {
     return cluster.client(node, TestCluster.SUPERUSER).post("/v1/cluster/members?action=" + action,
         "{\"node\":\"" + name + "\"}");
   }

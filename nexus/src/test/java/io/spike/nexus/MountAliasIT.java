@@ -273,8 +273,9 @@ class MountAliasIT {
   void concurrentChangesAreKeptAndRetriedDeleteSucceeds() throws Exception {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<Response> put : threads.invokeAll(IntStream.range(0, 6)
-          .<Callable<Response>>mapToObj(i -> () -> new AuditCaller(cluster, cluster.client(i % 3, TestCluster.SUPERUSER))
-              .ok(MOUNTS, alias("alias-race", "kv" + i, "kv")))
+          .<Callable<Response>>mapToObj(
+              i -> () -> new AuditCaller(cluster, cluster.client(i % 3, TestCluster.SUPERUSER))
+                  .ok(MOUNTS, alias("alias-race", "kv" + i, "kv")))
           .toList())) {
         put.get();
       }

@@ -51,7 +51,8 @@ class PolicyCheckRoutesIT {
     assertThat(pilot.post(EXPLAIN, explainRequest(TestCluster.SUPERUSER, "explained/db", "write")).body())
         .isEqualTo("{\"allowed\":true,\"reason\":\"role /spike/pilot/role/superuser\",\"policy\":null,\"near\":[]}");
     assertThat(
-        pilot.post(EXPLAIN, explainRequest("spiffe://spike.ist/spike/workload/role/lite", "explained/db", "read")).body())
+        pilot.post(EXPLAIN, explainRequest("spiffe://spike.ist/spike/workload/role/lite", "explained/db", "read"))
+            .body())
         .contains("\"allowed\":false", "\"near\":[]");
   }
 

@@ -38,8 +38,9 @@ class PolicyHistoryRouteIT {
   }
 
   private static String put(RawHttps client, String name, String path) throws Exception {
-    return positionOf(client.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"^spiffe://spike.ist/history$\","
-        + "\"pathPattern\":\"" + path + "\",\"permissions\":[\"read\"]}"));
+    return positionOf(
+        client.post(PUT, "{\"name\":\"" + name + "\",\"spiffeidPattern\":\"^spiffe://spike.ist/history$\","
+            + "\"pathPattern\":\"" + path + "\",\"permissions\":[\"read\"]}"));
   }
 
   private static PolicyHistoryAnswer history(RawHttps client, String name, long from) throws Exception {
@@ -75,7 +76,8 @@ class PolicyHistoryRouteIT {
     assertThat(one.body()).contains("\"pathPattern\":\"^a9$\"", "\"version\":1");
     assertThat(one.body()).isEqualTo(pilot.post(GET, "{\"id\":\"history\"}", "X-Spike-As-Of: " + first).body());
 
-    assertThat(writer.post(HISTORY, "{\"name\":\"history\"}").status()).as("write permission does not include read").isEqualTo(401);
+    assertThat(writer.post(HISTORY, "{\"name\":\"history\"}").status()).as("write permission does not include read")
+        .isEqualTo(401);
     positionOf(pilot.post(DELETE, "{\"id\":\"history admin\"}"));
   }
 

@@ -180,7 +180,8 @@ class PolicyRoutesIT {
         "{\"data\":{\"v\":\"old\"}}");
     assertResponse(pilot.post(SECRETS + "?action=delete", "{\"path\":\"past/db\",\"versions\":[1]}"), 200, "{}");
     assertThat(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\",\"version\":1}", asOf).status()).isEqualTo(401);
-    assertResponse(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\"}", asOf), 200, "{\"data\":{\"v\":\"new\"}}");
+    assertResponse(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\"}", asOf), 200,
+        "{\"data\":{\"v\":\"new\"}}");
     put("past", "^spiffe://spike\\\\.ist/workload/app$", "^past/.*$", "\"super\"");
     assertResponse(app.post(SECRETS + "?action=get", "{\"path\":\"past/db\",\"version\":1}", asOf), 200,
         "{\"data\":{\"v\":\"old\"}}");

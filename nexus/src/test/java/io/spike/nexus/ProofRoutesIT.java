@@ -157,7 +157,8 @@ class ProofRoutesIT {
     TestCluster.await("the log is signed again", () -> store.log().head().size() >= later);
 
     for (String auditor : List.of(AUDITOR, TENANT_AUDITOR)) {
-      Response response = cluster.client(cluster.follower(), auditor).post(CONSISTENCY, "{\"size\":" + older.size() + "}");
+      Response response = cluster.client(cluster.follower(), auditor).post(CONSISTENCY,
+          "{\"size\":" + older.size() + "}");
       assertThat(response.status()).isEqualTo(200);
       ConsistencyProof proof = AuditCodecs.CONSISTENCY_PROOF.decode(response.body().getBytes(UTF_8));
       SignedCheckpoint newest = SignedCheckpoint.parse(proof.checkpoint()).orElseThrow();

@@ -76,7 +76,8 @@ class QuorumRoundsIT {
   void requestsThroughMountAliasCatchUpOnce() throws Exception {
     String token = login();
     assertRounds(1, 200, "POST", "rounds/secret/data/apps/db", DATA, token);
-    assertRounds(1, 200, "POST", "secrets/mounts", "{\"tenant\":\"rounds\",\"path\":\"kv\",\"folder\":\"apps\"}", token);
+    assertRounds(1, 200, "POST", "secrets/mounts", "{\"tenant\":\"rounds\",\"path\":\"kv\",\"folder\":\"apps\"}",
+        token);
     assertRounds(1, 200, "GET", "rounds/kv/data/db", "", token);
     assertRounds(1, 200, "POST", "rounds/kv/data/db", DATA, token);
     assertRounds(1, 200, "PATCH", "rounds/kv/data/db", DATA, token, MERGE_PATCH);

@@ -85,7 +85,8 @@ class ReadModesIT {
   void discardedReadResultIsWiped(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     Reader reader = new Reader(node.store(), node.raft()::confirmRead, InstantSource.system());
-    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store().policies()::allowing, node.store().tenants()::number);
+    Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store().policies()::allowing,
+        node.store().tenants()::number);
     Permissions permissions = new Permissions(authorizer,
         new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_GET, "any"),
         "127.0.0.1");

@@ -90,7 +90,8 @@ class RestoreIT {
       assertThat(cluster.client(0, RECOVERER).post(RECOVER, "{}").status()).isEqualTo(503);
       assertThat(restore(cluster, 0, 2, shards.get(1)).status()).isEqualTo(200);
       for (String action : List.of("unseal", "seal")) {
-        assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/" + action, "{}").status()).isEqualTo(200);
+        assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/" + action, "{}").status())
+            .isEqualTo(200);
       }
       for (int i = 0; i < 3; i++) {
         cluster.stopKeeper(i);

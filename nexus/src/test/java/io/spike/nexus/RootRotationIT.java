@@ -55,8 +55,9 @@ class RootRotationIT {
       assertThat(second.status()).isEqualTo(409);
       assertThat(second.header("X-Spike-Message")).contains("rotation to epoch 2 is already in progress");
       assertThat(rotate(cluster, true).header("X-Spike-Message")).contains("has not finished yet");
-      TestCluster.await("two Keepers hold shards of both epochs", () -> holdsShard(keepers, 1, 1) && holdsShard(keepers, 1, 2)
-          && holdsShard(keepers, 2, 1) && holdsShard(keepers, 2, 2));
+      TestCluster.await("two Keepers hold shards of both epochs",
+          () -> holdsShard(keepers, 1, 1) && holdsShard(keepers, 1, 2)
+              && holdsShard(keepers, 2, 1) && holdsShard(keepers, 2, 2));
       loseNodesAndKeeper(cluster, 2);
       assertThat(get(cluster, "tenants/pepsi/db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
 
@@ -97,13 +98,15 @@ class RootRotationIT {
       put(cluster, "db", 1);
       List<byte[]> old = recover(cluster);
       assertThat(rotate(cluster, false).status()).isEqualTo(200);
-      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards",
+          () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(post(cluster, "/v1/operator/seal", "{}").status()).isEqualTo(200);
       assertThat(restore(cluster, 1, old.get(0)).status()).isEqualTo(200);
       assertThat(restore(cluster, 2, old.get(1)).body()).contains("\"restored\":true");
       cluster.awaitServing();
       assertThat(get(cluster, "db")).isEqualTo("{\"data\":{\"v\":\"1\"}}");
-      assertThat(rotate(cluster, true).body()).as("an operator drops the old recovery shards").isEqualTo("{\"epoch\":2}");
+      assertThat(rotate(cluster, true).body()).as("an operator drops the old recovery shards")
+          .isEqualTo("{\"epoch\":2}");
       assertThat(restore(cluster, 1, old.get(0)).header("X-Spike-Message")).contains("closed root epoch 1");
     }
   }
@@ -145,7 +148,8 @@ class RootRotationIT {
   @Test
   void leaderRotatesExpiredRootKey() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_ROOT_ROTATION_INTERVAL", "1s"))) {
-      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards",
+          () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(status(cluster)).contains("\"epoch\":2,\"recovery\":0");
     }
   }
@@ -155,7 +159,8 @@ class RootRotationIT {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       String root = "{\"key\":\"root\"}";
       assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
-      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards",
+          () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(sendTwice(cluster, "r1", root)).contains("{\"epoch\":2,");
       Response another = cluster.client(0, TestCluster.SUPERUSER).post(ROTATE,
           "{\"key\":\"root\",\"dropOldRecovery\":true}", "X-Spike-Request-Id: r1");
@@ -200,7 +205,8 @@ class RootRotationIT {
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 0.0\n");
       recover(cluster);
       assertThat(rotate(cluster, false).status()).isEqualTo(200);
-      TestCluster.await("the rotation waits for recovery shards", () -> status(cluster).contains("waiting for 'spike operator recover'"));
+      TestCluster.await("the rotation waits for recovery shards",
+          () -> status(cluster).contains("waiting for 'spike operator recover'"));
       assertThat(metrics(cluster)).contains("\nspike_recovery_shards_exported 1.0\n");
 
       assertThat(rotate(cluster, true).status()).isEqualTo(200);

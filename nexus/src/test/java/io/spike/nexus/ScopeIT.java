@@ -59,7 +59,7 @@ class ScopeIT {
     assertThat(allowed(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/scoped/db\"}")).body())
         .contains("\"v\":\"x\"");
     assertThat(allowed(pilot.post(SECRETS + "?action=list", "{}")).body()).contains("tenants/scoped/db")
-        .doesNotContain("scoped-2", "db/scope");
+        .doesNotContain("\"tenants/scoped-2", "db/scope");
     denied(pilot.post("/v1/operator/seal", "{}"));
     denied(pilot.post("/v1/operator/recover", "{}"));
     denied(pilot.post("/v1/operator/rotate", "{}"));
@@ -109,7 +109,8 @@ class ScopeIT {
         .isEqualTo(404);
 
     String explainRequest = "{\"spiffeid\":\"" + app + "\",\"path\":\"tenants/scoped/granted\",\"action\":\"read\"}";
-    assertThat(allowed(auditor.post("/v1/acl/explain", explainRequest)).body()).contains("\"allowed\":true", "\"name\":\"own\"");
+    assertThat(allowed(auditor.post("/v1/acl/explain", explainRequest)).body()).contains("\"allowed\":true",
+        "\"name\":\"own\"");
     allowed(superuser.post(POLICIES, "{\"name\":\"elsewhere\",\"spiffeidPattern\":\"^" + app
         + "$\",\"pathPattern\":\"^tenants/scoped-2/granted$\",\"permissions\":[\"read\"]}"));
     String nearMiss = explainRequest.replace("/granted", "/other");
@@ -182,7 +183,8 @@ class ScopeIT {
     for (RawHttps client : new RawHttps[]{auditor, pilot}) {
       LogAnswer log = LogCodecs.ANSWER
           .decode(
-              allowed(client.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}")).body().getBytes(UTF_8));
+              allowed(client.post("/v1/audit/log", "{\"from\":" + own + ",\"to\":" + other + "}")).body()
+                  .getBytes(UTF_8));
       assertThat(log.entries()).extracting(LogEntry::tenantName).isNotEmpty().containsOnly("scoped");
       assertThat(log.next()).isEqualTo(other + 1);
       allowed(client.post("/v1/audit/prove", "{\"sequence\":" + own + "}"));

@@ -96,7 +96,8 @@ class SecondApiIT {
 
   @Test
   void bothApisShareSecrets() throws Exception {
-    Response put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}", KvApi.NAMESPACE + ": second-api");
+    Response put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}",
+        KvApi.NAMESPACE + ": second-api");
     assertThat(put.status()).as(put.body()).isEqualTo(200);
     assertThat(put.body()).isEqualTo("{\"version\":1}");
     Response got = superuser.post(SPIKE + "?action=list", "{}");
@@ -135,8 +136,9 @@ class SecondApiIT {
     assertThat(outsider.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.2").body())
         .isEqualTo("{\"errors\":[\"bad token\"]}");
     assertThat(outsider.text("GET", DATA + "guarded", "", KvApi.TOKEN + ": s.1").status()).isEqualTo(200);
-    TestCluster.await("the read is in the audit stream", () -> auditLines.stream().anyMatch(line -> line.action().equals("secret get")
-        && line.user().equals(TestCluster.SUPERUSER) && line.resource().equals("guarded")));
+    TestCluster.await("the read is in the audit stream",
+        () -> auditLines.stream().anyMatch(line -> line.action().equals("secret get")
+            && line.user().equals(TestCluster.SUPERUSER) && line.resource().equals("guarded")));
   }
 
   @Test

@@ -86,7 +86,8 @@ class SecretContractIT {
     private final String path;
 
     Secret(Api api, Target target) {
-      this(api, target == Target.LEADER ? cluster.leader() : cluster.follower(), target == Target.LEADER ? "" : "contract");
+      this(api, target == Target.LEADER ? cluster.leader() : cluster.follower(),
+          target == Target.LEADER ? "" : "contract");
     }
 
     Secret(Api api, int node, String tenant) {
@@ -314,8 +315,8 @@ class SecretContractIT {
     NexusNode node = cluster.node(cluster.leader());
     AtomicInteger proposals = new AtomicInteger();
     KvCaller slow = new KvCaller(cluster, node, (proposal, deadline) -> {
-      // The second proposal is the one that expects the expired version.
-      if (proposals.incrementAndGet() == 2) {
+      // The first proposal was planned while the version was still expired.
+      if (proposals.incrementAndGet() == 1) {
         assertThatCode(() -> ok(secret.change("undelete", 1))).doesNotThrowAnyException();
       }
       return node.raft().submit(proposal, deadline);

@@ -222,7 +222,8 @@ class SecretEditRoutesIT {
     NexusNode node = cluster.node(cluster.leader());
     SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1, 1);
-    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing, node.store().tenants()::number);
+    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing,
+        node.store().tenants()::number);
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.OUTSIDER)), Operation.SECRET_NAMES,
         ReservedPaths.SECRETS);
     String after = "";
@@ -251,7 +252,8 @@ class SecretEditRoutesIT {
     }
     SecretNames names = new SecretNames(node.store(), new Reader(node.store(), node.raft()::confirmRead, Instant::now),
         new MetadataReader(node.store(), Instant::now), 1, 1);
-    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing, node.store().tenants()::number);
+    Authorizer authorizer = new Authorizer(cluster.roles, node.store().policies()::allowing,
+        node.store().tenants()::number);
     Access access = new Access(authorizer.principal(SpiffeId.parse(TestCluster.SUPERUSER)), Operation.SECRET_NAMES,
         ReservedPaths.SECRETS);
     ReadMode mode = new ReadMode(Consistency.LINEARIZABLE,

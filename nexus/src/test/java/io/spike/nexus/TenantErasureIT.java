@@ -91,7 +91,8 @@ class TenantErasureIT {
       for (String node : List.of("nexus-1", "nexus-2", "nexus-3")) {
         TestCluster.await("the tenant is in the Raft log and in a snapshot of " + node, () -> {
           put(pilot, "tenants/kept/b");
-          return countInFiles(gone, node + "/raft/.*/log_.*") > 0 && countInFiles(gone, node + "/.*snapshot\\.\\d+_\\d+/.*") > 0;
+          return countInFiles(gone, node + "/raft/.*/log_.*") > 0
+              && countInFiles(gone, node + "/.*snapshot\\.\\d+_\\d+/.*") > 0;
         });
       }
 

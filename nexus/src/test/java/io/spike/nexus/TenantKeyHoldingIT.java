@@ -65,7 +65,8 @@ class TenantKeyHoldingIT {
         new String(TenantCodecs.KEY_REQUEST.encode(new TenantKeyRequest("held", threshold, shards)), UTF_8));
   }
 
-  private static RestoreAnswer submitShard(RawHttps client, SortedMap<Integer, byte[]> shards, int index) throws Exception {
+  private static RestoreAnswer submitShard(RawHttps client, SortedMap<Integer, byte[]> shards, int index)
+      throws Exception {
     Response response = send(client, "?action=shard", 0, new TreeMap<>(Map.of(index, shards.get(index))));
     assertThat(response.status()).as(response.header("X-Spike-Message")).isEqualTo(200);
     return OperatorCodecs.RESTORE_ANSWER.decode(response.body().getBytes(UTF_8));
@@ -247,11 +248,13 @@ class TenantKeyHoldingIT {
     }
   }
 
-  private static void assertRejectsInvalidKeyRequests(TestCluster cluster, SortedMap<Integer, byte[]> shards) throws Exception {
+  private static void assertRejectsInvalidKeyRequests(TestCluster cluster, SortedMap<Integer, byte[]> shards)
+      throws Exception {
     assertThat(send(cluster.client(0, TestCluster.SUPERUSER), "", 2, shards).header("X-Spike-Message"))
         .isEqualTo(
             "only the tenant's pilot can change who holds its key, because whoever generates the key sees all its shards");
-    for (String id : List.of(TestCluster.OUTSIDER, TENANT_PILOT + "-not", TENANT_PILOT + "/role/auditor", TENANT_PILOT + "/part")) {
+    for (String id : List.of(TestCluster.OUTSIDER, TENANT_PILOT + "-not", TENANT_PILOT + "/role/auditor",
+        TENANT_PILOT + "/part")) {
       for (String action : List.of("", "?action=return", "?action=shard")) {
         SortedMap<Integer, byte[]> sent = action.isEmpty() ? shards : new TreeMap<>(Map.of(1, shards.get(1)));
         assertThat(send(cluster.client(0, id), action, 2, sent).status()).as(id).isEqualTo(401);
@@ -263,7 +266,8 @@ class TenantKeyHoldingIT {
         .isEqualTo("shard 3 does not belong to the same key as the preceding shards");
     assertThat(send(cluster.client(0, TENANT_PILOT), "", 4, shards).header("X-Spike-Message"))
         .isEqualTo("threshold must be from 1 to the number of shards, 3, not 4");
-    assertThat(cluster.client(0, TENANT_PILOT).post("/v1/tenants?action=seal", "{\"name\":\"held\"}").header("X-Spike-Message"))
+    assertThat(cluster.client(0, TENANT_PILOT).post("/v1/tenants?action=seal", "{\"name\":\"held\"}")
+        .header("X-Spike-Message"))
         .startsWith("only an operator can seal a tenant that has no tenant-held key");
   }
 }

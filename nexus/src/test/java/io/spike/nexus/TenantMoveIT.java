@@ -94,7 +94,8 @@ class TenantMoveIT {
     return new String(TenantMoveCodecs.EXPORT_REQUEST.encode(new TenantExportRequest(tenant, recipient, after)), UTF_8);
   }
 
-  private static TenantExportAnswer exportChunk(RawHttps client, String tenant, String recipient, String after) throws Exception {
+  private static TenantExportAnswer exportChunk(RawHttps client, String tenant, String recipient, String after)
+      throws Exception {
     return TenantMoveCodecs.EXPORT_ANSWER
         .decode(post(client, "/v1/tenants/export", request(tenant, recipient, after)).body().getBytes(UTF_8));
   }
@@ -114,7 +115,8 @@ class TenantMoveIT {
     return new String(TenantMoveCodecs.IMPORT_REQUEST.encode(new TenantImportRequest(chunk, logKey, dryRun)), UTF_8);
   }
 
-  private static List<TenantImportAnswer> importChunks(RawHttps client, List<byte[]> chunks, String logKey, boolean dryRun)
+  private static List<TenantImportAnswer> importChunks(RawHttps client, List<byte[]> chunks, String logKey,
+      boolean dryRun)
       throws Exception {
     List<TenantImportAnswer> responses = new ArrayList<>();
     for (byte[] chunk : chunks) {
@@ -185,10 +187,12 @@ class TenantMoveIT {
     post(to, SECRETS + "?action=undelete", "{\"path\":\"tenants/moved/db/creds\",\"versions\":[3]}");
     assertThat(get(to, "tenants/moved/db/creds", 0)).contains("value-3");
     put(to, "tenants/moved/db/creds", "ours");
-    assertThat(get(to, "tenants/moved/db/creds", 5)).as("numbering continues after destroyed versions").contains("ours");
+    assertThat(get(to, "tenants/moved/db/creds", 5)).as("numbering continues after destroyed versions")
+        .contains("ours");
 
     put(from, "tenants/moved/db/creds", "theirs");
-    List<TenantImportAnswer> late = importChunks(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key, false);
+    List<TenantImportAnswer> late = importChunks(to, export(from, "moved", line(to, "/v1/tenants/import-key")), key,
+        false);
     assertThat(late.stream().flatMap(chunk -> chunk.notCarried().stream()).toList()).containsExactly(
         new Loss("secret tenants/moved/db/creds, version 5 and later",
             "version 5 already exists with different values"));
@@ -213,7 +217,8 @@ class TenantMoveIT {
     importChunks(to, export(from, "newer", line(to, "/v1/tenants/import-key")), "", false);
     EventStore store = targetCluster.node(0).store();
     int tenant = store.tenants().number("newer").orElseThrow();
-    TestCluster.await("the metadata is applied", () -> store.metadata().sequence(tenant, MetadataFields.name("db")) != 0);
+    TestCluster.await("the metadata is applied",
+        () -> store.metadata().sequence(tenant, MetadataFields.name("db")) != 0);
     byte[] moved = store.metadata().find(tenant, MetadataFields.name("db")).orElseThrow().text();
     assertThat(moved).endsWith(unknown);
     assertThat(MetadataFields.decode(moved).maxVersions()).isEqualTo(3);
@@ -228,7 +233,8 @@ class TenantMoveIT {
         + "\"secretCreatedTime\":\"2026-01-01T00:00:00Z\",\"values\":{\"v\":\"kept\"}}");
     post(from, "/v1/secrets/metadata/write", path + ",\"maxVersions\":3}");
 
-    assertThat(losses(importChunks(to, export(from, "spaced", line(to, "/v1/tenants/import-key")), "", false))).isEmpty();
+    assertThat(losses(importChunks(to, export(from, "spaced", line(to, "/v1/tenants/import-key")), "", false)))
+        .isEmpty();
     assertThat(get(to, "tenants/spaced/a//b ", 1)).contains("kept");
     assertThat(post(to, "/v1/secrets/metadata/read", path + "}").body()).contains("\"maxVersions\":3");
   }
@@ -246,7 +252,8 @@ class TenantMoveIT {
     post(to, "/v1/secrets/metadata/write", "{\"path\":\"tenants/bound/skipped\",\"maxVersions\":3}");
     put(to, "tenants/bound/plain", "local");
 
-    List<TenantImportAnswer> imported = importChunks(to, export(from, "bound", line(to, "/v1/tenants/import-key")), "", false);
+    List<TenantImportAnswer> imported = importChunks(to, export(from, "bound", line(to, "/v1/tenants/import-key")), "",
+        false);
     assertThat(versions(imported)).isEqualTo(3);
     assertThat(imported.toString()).contains("secret tenants/bound/skipped", "a different type or SPIFFE ID");
     assertThat(post(to, "/v1/secrets/typed/read", "{\"path\":\"tenants/bound/plain\"}").body()).contains("local",
@@ -363,7 +370,8 @@ class TenantMoveIT {
     RawHttps admin = source.client(source.follower(), TestCluster.SUPERUSER);
     put(admin, "tenants/leaked/a", "1");
     put(admin, "tenants/leaked/a", "2");
-    export(source.client(0, pilot), "leaked", line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
+    export(source.client(0, pilot), "leaked",
+        line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
     for (int i = 0; i < 3; i++) {
       int each = i;
       TestCluster.await("all access records are in the log", () -> source.node(each).journalBacklog().bytes() == 0);
@@ -411,7 +419,8 @@ class TenantMoveIT {
     post(from, SECRETS + "?action=destroy", "{\"path\":\"tenants/past/a\",\"versions\":[1]}");
     post(from, "/v1/tenants?action=update", "{\"name\":\"past\",\"limits\":{\"secrets\":9}}");
 
-    List<TenantImportAnswer> imported = importChunks(to, export(from, "past", line(to, "/v1/tenants/import-key")), "", true);
+    List<TenantImportAnswer> imported = importChunks(to, export(from, "past", line(to, "/v1/tenants/import-key")), "",
+        true);
     List<String> kinds = new ArrayList<>();
     List<String> texts = new ArrayList<>();
     long next = 1;
@@ -427,7 +436,8 @@ class TenantMoveIT {
         }
       }
     }
-    assertThat(next).as("the history reaches the export's position").isEqualTo(imported.getLast().position().sequence() + 1);
+    assertThat(next).as("the history reaches the export's position")
+        .isEqualTo(imported.getLast().position().sequence() + 1);
     assertThat(kinds).contains("PolicyWritten", "SecretWritten", "SecretDestroyed", "TenantChanged")
         .filteredOn("SecretWritten"::equals).hasSize(1);
     assertThat(texts).anyMatch(text -> text.contains("^tenants/past/old")).noneMatch(text -> text.contains("canary"));
@@ -443,7 +453,8 @@ class TenantMoveIT {
     long newest = Long.parseLong(next.split("\\.")[2]);
     assertThat(next).endsWith(".HISTORY.0.");
     for (long reached : List.of(0L, 5L, newest - 1)) {
-      TenantExportAnswer page = exportChunk(from, "paged", recipient, next.replace(".HISTORY.0.", ".HISTORY." + reached + "."));
+      TenantExportAnswer page = exportChunk(from, "paged", recipient,
+          next.replace(".HISTORY.0.", ".HISTORY." + reached + "."));
       TenantImportAnswer imported = importChunks(to, List.of(Objects.requireNonNull(page.part())), "", true).getFirst();
       AuditHistory history = AuditCodecs.HISTORY.decode(Objects.requireNonNull(imported.history()));
       assertThat(history.first()).isEqualTo(reached + 1);
@@ -486,7 +497,8 @@ class TenantMoveIT {
     assertThat(from.post("/v1/tenants/export", exportRequest).status()).isEqualTo(401);
     assertThat(from.post("/v1/tenants/export", exportRequest.replace("spike-import+", "spike-import+0")).status())
         .isEqualTo(401);
-    assertThat(targetCluster.client(0, SCOPED + "sealed-up").post("/v1/tenants/import", request(chunk, "", false)).status())
+    assertThat(
+        targetCluster.client(0, SCOPED + "sealed-up").post("/v1/tenants/import", request(chunk, "", false)).status())
         .isEqualTo(401);
   }
 
@@ -503,12 +515,14 @@ class TenantMoveIT {
 
     assertThat(importChunks(to, List.of(withPolicy, withGrant), "", false).toString()).contains("cannot add policies",
         "an import cannot set it");
-    assertThat(get(targetCluster.client(0, TestCluster.OUTSIDER), "tenants/back-door/db", 0)).contains("access_unauthorized");
+    assertThat(get(targetCluster.client(0, TestCluster.OUTSIDER), "tenants/back-door/db", 0))
+        .contains("access_unauthorized");
     assertThat(get(to, "tenants/side-door/db", 0)).contains("access_unauthorized");
   }
 
   /** A chunk that the operator of another cluster could forge. */
-  private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies, TenantSettings settings) {
+  private static byte[] crafted(TestCluster source, String tenant, List<MovedPolicy> policies,
+      TenantSettings settings) {
     TenantChunks chunks = source.leaderStore().tenantChunks();
     try (TenantChunk chunk = new TenantChunk(chunks.origin(tenant, 1, new byte[Origin.FILE]), 1, true,
         TenantDescription.NONE, new byte[0], List.of(), policies, settings, new TreeMap<>(), new byte[0])) {

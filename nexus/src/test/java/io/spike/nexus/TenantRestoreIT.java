@@ -82,7 +82,8 @@ class TenantRestoreIT {
     assertThat(get("tenants/back/deleted")).contains("\"v\":\"1\"");
     assertThat(get("tenants/back/new")).contains("api_not_found");
     assertThat(get("tenants/back-not/new")).contains("\"v\":\"1\"");
-    assertThat(restore(pilot, request("tenants/back/", then, "")).changes()).as("a second restore has nothing left to do")
+    assertThat(restore(pilot, request("tenants/back/", then, "")).changes())
+        .as("a second restore has nothing left to do")
         .extracting(Change::becomes).containsExactly(Becomes.LOST);
     change("undelete", "tenants/back/new");
     assertThat(get("tenants/back/new")).contains("\"v\":\"2\"");

@@ -64,7 +64,8 @@ class TenantRoutesIT {
     assertThat(updated.limits()).isEqualTo(Map.of("policies", 3L, "value-bytes", 2000L));
     assertThat(updated.closedToOperator()).isTrue();
     assertThat(updated.labels()).isEqualTo(Map.of("Team", "a"));
-    assertThat(tenantAction("?action=update", "{\"name\":\"made\",\"labels\":{}}").tenantClass()).isEqualTo("enterprise");
+    assertThat(tenantAction("?action=update", "{\"name\":\"made\",\"labels\":{}}").tenantClass())
+        .isEqualTo("enterprise");
     assertThat(tenantAction("?action=get", "{\"name\":\"made\"}").labels()).isEmpty();
     assertThat(tenants(pilot.post(TENANTS + "?action=list", "{}"))).extracting(TenantDetails::name).contains("made")
         .isSorted();
@@ -102,8 +103,10 @@ class TenantRoutesIT {
     assertThat(refused.body()).contains("tenant_limit_reached");
     assertThat(refused.header("X-Spike-Message"))
         .isEqualTo("the tenant has reached its limit on secrets: the limit is 1 and current usage is 1");
-    assertThat(tenantAction("", "{\"name\":\"begun\",\"policies\":[{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\","
-        + "\"pathPattern\":\"^tenants/begun/\",\"permissions\":[\"read\"]}]}").use()).containsEntry("policies", 1L);
+    assertThat(
+        tenantAction("", "{\"name\":\"begun\",\"policies\":[{\"name\":\"p\",\"spiffeidPattern\":\"^spiffe://a/b$\","
+            + "\"pathPattern\":\"^tenants/begun/\",\"permissions\":[\"read\"]}]}").use())
+        .containsEntry("policies", 1L);
     assertThat(tenantAction("?action=get", "{\"name\":\"limited\"}").use())
         .isEqualTo(Map.of("secrets", 1L, "versions", 1L, "bytes", 64L, "policies", 0L));
   }
@@ -158,7 +161,8 @@ class TenantRoutesIT {
       assertThat(refused.body()).contains("tenant_suspended");
     }
     assertThat(entitled.getLast().post(NAMES, "{\"prefix\":\"\",\"deep\":true}").body()).doesNotContain("hushed");
-    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(NAMES, list).status()).as("the state is hidden from outsiders")
+    assertThat(cluster.client(0, TestCluster.OUTSIDER).post(NAMES, list).status())
+        .as("the state is hidden from outsiders")
         .isEqualTo(200);
     tenantAction("?action=seal", "{\"name\":\"hushed\"}");
     for (RawHttps client : entitled.subList(0, 3)) {
@@ -191,7 +195,8 @@ class TenantRoutesIT {
     assertThat(cluster.client(0, SCOPED + "locked").post(TENANTS + "?action=get", "{\"name\":\"locked\"}").status())
         .isEqualTo(200);
 
-    assertThat(tenantAction("?action=unseal", "{\"name\":\"locked\"}").state()).as("unsealing does not end the suspension")
+    assertThat(tenantAction("?action=unseal", "{\"name\":\"locked\"}").state())
+        .as("unsealing does not end the suspension")
         .isEqualTo("suspended");
     assertThat(tenantAction("?action=resume", "{\"name\":\"locked\"}").state()).isEqualTo("active");
     assertThat(pilot.post(SECRETS + "?action=get", "{\"path\":\"tenants/locked/db\"}").body())

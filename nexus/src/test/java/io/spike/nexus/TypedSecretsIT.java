@@ -75,7 +75,8 @@ class TypedSecretsIT {
     return client(workload(name));
   }
 
-  private static Response post(RawHttps client, Endpoint<?, ?> endpoint, String body, String... headers) throws IOException {
+  private static Response post(RawHttps client, Endpoint<?, ?> endpoint, String body, String... headers)
+      throws IOException {
     return client.post(endpoint.target(), body.replace('\'', '"'), headers);
   }
 
@@ -129,7 +130,8 @@ class TypedSecretsIT {
   void onlyBoundWorkloadAndAdminsReadWorkloadSecret() throws Exception {
     String unbound = create("db", RAW).header(POSITION);
     ok(write(admin, path, boundToShop, ""));
-    assertThat(reads(client(shopId))).as("a binding grants nothing").extracting(Response::status).containsOnly(401, 403);
+    assertThat(reads(client(shopId))).as("a binding grants nothing").extracting(Response::status).containsOnly(401,
+        403);
     assertReadable(granted("shop", "'read'"));
     assertReadable(admin);
     assertReadable(client("spiffe://spike.ist/spike/pilot/scope/tenants/" + tenant));

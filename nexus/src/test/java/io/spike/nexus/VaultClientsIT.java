@@ -108,7 +108,8 @@ class VaultClientsIT {
   }
 
   private Response call(int status, String method, String path, String body, String... headers) throws IOException {
-    Response response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text(method, "/v1/" + path, body, headers);
+    Response response = cluster.client(cluster.leader(), TestCluster.SUPERUSER).text(method, "/v1/" + path, body,
+        headers);
     assertThat(response.status()).as("%s %s: %s", method, path, response.body()).isEqualTo(status);
     return response;
   }
@@ -167,7 +168,8 @@ class VaultClientsIT {
   @Test
   void springVaultReadsAndWritesVersions() throws Exception {
     VaultTemplate vault = new VaultTemplate(VaultEndpoint.from(cluster.vaultAddress(0)),
-        new JdkClientHttpRequestFactory(cluster.plainClient()), () -> new TokenAuthentication(uncheckedToken()).login());
+        new JdkClientHttpRequestFactory(cluster.plainClient()),
+        () -> new TokenAuthentication(uncheckedToken()).login());
     VaultVersionedKeyValueOperations secrets = vault.opsForVersionedKeyValue("secret");
     // Spring sends a % as part of the name, and rejects one that is not followed by two hexadecimal digits.
     for (String path : List.of("spring/plain", "spring/with space/x", "spring/100%25", "spring/dots.in.name")) {

@@ -180,7 +180,8 @@ class VaultKvApiIT {
     assertThat(call(404, "GET", "secret/metadata/vf/gone", "").body()).isEqualTo("{\"errors\":[]}");
     assertThat(text(call(200, "POST", "secret/data/vf/gone", "{\"data\":{},\"options\":{\"cas\":0}}"), "data",
         "version")).as("numbering continues").isEqualTo("4");
-    assertThat(member(call(200, "GET", "secret/metadata/vf/gone", ""), "data", "versions").members()).containsOnlyKeys("4");
+    assertThat(member(call(200, "GET", "secret/metadata/vf/gone", ""), "data", "versions").members())
+        .containsOnlyKeys("4");
   }
 
   @Test
@@ -255,7 +256,8 @@ class VaultKvApiIT {
     call(204, "PUT", "secret/metadata/vf/today", "{\"delete_version_after\":\"1h\"}");
     call(200, "POST", "secret/data/vf/today", "{\"data\":{}}");
     call(204, "PUT", "secret/metadata/vf/today", "{\"delete_version_after\":\"0s\"}");
-    assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).as("keeps the expiry time of its write").isNotEmpty();
+    assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).as("keeps the expiry time of its write")
+        .isNotEmpty();
     call(204, "DELETE", "secret/data/vf/today", "");
     call(204, "PUT", "secret/undelete/vf/today", "{\"versions\":[1]}");
     assertThat(text(call(200, "GET", "secret/data/vf/today", ""), end)).as("no longer expires").isEmpty();
@@ -389,11 +391,13 @@ class VaultKvApiIT {
       for (String folder : List.of("read", "write", "list", "none")) {
         String[] parts = path.split(" ");
         String secret = "secret/" + parts[0] + "/vfc/" + folder + "/x";
-        String capabilities = text(workload.text("POST", "/v1/sys/capabilities-self", "{\"path\":\"" + secret + "\"}"), "data",
+        String capabilities = text(workload.text("POST", "/v1/sys/capabilities-self", "{\"path\":\"" + secret + "\"}"),
+            "data",
             "capabilities");
         for (String method : List.of(parts).subList(1, parts.length)) {
           int status = workload.text(method, "/v1/" + secret, "{\"data\":{},\"versions\":[9]}").status();
-          assertThat(capabilities.contains("\"" + words.get(method) + "\"")).as("%s %s: %s, %s", method, secret, capabilities, status)
+          assertThat(capabilities.contains("\"" + words.get(method) + "\""))
+              .as("%s %s: %s, %s", method, secret, capabilities, status)
               .isEqualTo(status != 403);
           permitted += status == 403 ? 0 : 1;
         }

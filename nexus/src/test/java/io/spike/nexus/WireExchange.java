@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  * @param status 0 if the server fails the handshake instead of responding
  * @param type the response's content type, "" for JSON
  */
-record WireExchange(String name, String caller, String method, String target, List<String> bodyOptions, String body, int status,
+record WireExchange(String name, String caller, String method, String target, List<String> bodyOptions, String body,
+    int status,
     String type, String expectedBody) {
 
   /** Placeholders for bytes that differ on every run. */
@@ -54,7 +55,8 @@ record WireExchange(String name, String caller, String method, String target, Li
     String[] statusLine = lines[3].split(" ");
     return new WireExchange(lines[0].strip(), requestLine[0], requestLine[1], requestLine[2],
         List.of(requestLine).subList(3, requestLine.length), lines[2].equals("-") ? "" : lines[2],
-        statusLine[1].equals(NO_RESPONSE) ? 0 : Integer.parseInt(statusLine[1]), statusLine.length > 2 ? statusLine[2] : "",
+        statusLine[1].equals(NO_RESPONSE) ? 0 : Integer.parseInt(statusLine[1]),
+        statusLine.length > 2 ? statusLine[2] : "",
         lines[4].replace("\\n", "\n"));
   }
 

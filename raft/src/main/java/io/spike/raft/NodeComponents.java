@@ -125,7 +125,8 @@ final class NodeComponents {
 
   /** Creates the components; none of them listens until {@link #start}. */
   NodeComponents(RaftSettings settings, Replica replica, SvidSource identity, Predicate<SpiffeId> peers,
-      Supplier<byte[]> status, TransferCandidates candidates, NodeDirectory directory, SnapshotDirectory snapshotDirectory)
+      Supplier<byte[]> status, TransferCandidates candidates, NodeDirectory directory,
+      SnapshotDirectory snapshotDirectory)
       throws IOException {
     this.settings = settings;
     this.replica = replica;
@@ -146,7 +147,8 @@ final class NodeComponents {
         settings.connectionMaxAge(), timer);
     KnownMembers known = new KnownMembers(settings);
     members = new Members(settings.self(), known.all(), connection);
-    EmptyStartCheck emptyStart = new EmptyStartCheck(settings, self, known, () -> group().voters(), connection, this::fence,
+    EmptyStartCheck emptyStart = new EmptyStartCheck(settings, self, known, () -> group().voters(), connection,
+        this::fence,
         executor);
     applicationRpc = new ApplicationRpc(settings.self(), members.clients(), executor);
     waiters = new AppliedWaiters(replica, executor);
@@ -161,13 +163,17 @@ final class NodeComponents {
     proposals = new Proposals(settings.self(), members.clients(), batcher, submitter, () -> group().leader(),
         () -> closing);
     machine = new ReplicaStateMachine(replica, history, snapshotDirectory, settings,
-        new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, emptyStart, this::selfCheck,
+        new MachineEvents(settings.directory(), this::group, members, waiters, batcher, install, emptyStart,
+            this::selfCheck,
             () -> closing, executor));
-    GroupParticipation participation = new GroupParticipation(this::group, machine, members, clockRounds, batcher, install,
+    GroupParticipation participation = new GroupParticipation(this::group, machine, members, clockRounds, batcher,
+        install,
         () -> closing);
-    reads = new Reads(self, participation, () -> Math.max(group().committed(), replica.applied().index()), members.clients(),
+    reads = new Reads(self, participation, () -> Math.max(group().committed(), replica.applied().index()),
+        members.clients(),
         waiters, submitter, executor, timer);
-    snapshots = new SnapshotTaker(settings, replica, snapshotDirectory, waiters, participation, machine::bytesSinceSnapshot,
+    snapshots = new SnapshotTaker(settings, replica, snapshotDirectory, waiters, participation,
+        machine::bytesSinceSnapshot,
         executor);
     files = new RaftFiles(settings, directory.log(), install, snapshots, inheritance);
     SnapshotService snapshotService = new SnapshotService(snapshotDirectory, snapshots::coverMoreThan);
@@ -176,10 +182,11 @@ final class NodeComponents {
       server = RaftServer.newBuilder().setServerId(self.id())
           .setGroup(RaftGroup.valueOf(groupId, firstVoters()))
           .setStateMachine(machine).setProperties(RatisSettings.of(settings))
-          .setParameters(Transport.parameters(settings, self, identity, peers, addresses, emptyStart::isStillAlone, history,
-              () -> group().term(),
-              List.of(new PeerService(history, (kind, request) -> rpcHandler().handle(kind, request)).definition(),
-                  ServerInterceptors.intercept(snapshotService.definition(), Grpc.onlyFrom(history)))))
+          .setParameters(
+              Transport.parameters(settings, self, identity, peers, addresses, emptyStart::isStillAlone, history,
+                  () -> group().term(),
+                  List.of(new PeerService(history, (kind, request) -> rpcHandler().handle(kind, request)).definition(),
+                      ServerInterceptors.intercept(snapshotService.definition(), Grpc.onlyFrom(history)))))
           .setOption(RaftStorage.StartupOption.RECOVER).build();
     } catch (IOException | RuntimeException e) {
       stopOwnThreads();
@@ -206,10 +213,12 @@ final class NodeComponents {
     Joining joining = new Joining(settings, self, members, known, directory.log(), group);
     leaderWatch = new LeaderWatch(self, members, group, () -> candidates.mayLead(reports.own(settings.self())),
         executor, timer);
-    selfCheck = new SelfCheck(settings, directory.log(), group, new ClockSkewTransfer(clocks, candidates, settings.self()),
+    selfCheck = new SelfCheck(settings, directory.log(), group,
+        new ClockSkewTransfer(clocks, candidates, settings.self()),
         () -> peers(ClockGuard.MAX_ROUND_TRIP), candidate -> transfer.to(candidate, TRANSFER_ON_CLOSE), snapshots,
         install, joining, () -> closing);
-    rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group, members,
+    rpcHandler = new PeerRpcHandler(settings, this::selfReport, directory.log(), batcher, reads, applicationRpc, group,
+        members,
         newcomers,
         membershipRequests, joining, emptyStart, histories, replacements, leaderWatch, () -> closing, executor);
   }

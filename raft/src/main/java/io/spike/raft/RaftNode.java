@@ -209,7 +209,8 @@ public final class RaftNode implements AutoCloseable {
    *     UnavailableException}
    */
   public CompletableFuture<Optional<String>> changeMembership(MembershipRequest request, Instant deadline) {
-    return components.submitter.run(Deadline.at(deadline), limit -> sendToLeader(request, limit), components.proposals::isRetryable)
+    return components.submitter
+        .run(Deadline.at(deadline), limit -> sendToLeader(request, limit), components.proposals::isRetryable)
         .thenApply(response -> Optional.of(new String(response, StandardCharsets.UTF_8)).filter(why -> !why.isEmpty()));
   }
 

@@ -143,7 +143,8 @@ public final class Recovery {
         Marker.alone(settings).set("the data directory was empty and no peers were configured");
         return;
       }
-      Optional<Approval> approval = new Admission(broadcast, new AdmissionRequest(current, "its data directory is empty"))
+      Optional<Approval> approval = new Admission(broadcast,
+          new AdmissionRequest(current, "its data directory is empty"))
           .forEmptyNode();
       if (approval.isEmpty()) {
         return;
@@ -249,7 +250,8 @@ public final class Recovery {
     Marker.rebuildStore(settings).clear();
     Marker.alone(settings).clear();
     Marker.fence(settings).clear();
-    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", current.name(), next.generation(), damage,
+    LOG.warn("node {} is rejoining with an empty store as generation {}: {}; {}", current.name(), next.generation(),
+        damage,
         inherited
             ? "its previous data came from another node and was discarded"
             : "its previous data is kept in " + raft + " and " + store);

@@ -38,7 +38,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule THIS_MODULE_KNOWS_ONLY_WHAT_LIES_BELOW = noClasses().that().resideInAPackage("io.spike.raft..")
       .should().dependOnClassesThat().resideInAnyPackage("io.spike.nexus..", "io.spike.client..", "io.spike.cli..",
-          "io.spike.keeper..", "io.spike.server..", "org.rocksdb..", "org.eclipse.jetty..", "io.spiffe..", "org.bouncycastle..");
+          "io.spike.keeper..", "io.spike.server..", "org.rocksdb..", "org.eclipse.jetty..", "io.spiffe..",
+          "org.bouncycastle..");
 
   /** Subpackages other than {@code model} are internal. */
   @ArchTest

@@ -163,7 +163,8 @@ class DamagedRaftFilesIT {
               assertThat(MetaFiles.sameMembers(MetaFiles.read(log).orElseThrow(), members)).as(description).isTrue();
               assertThat(after.entries()).as(description).isEqualTo(before.entries());
               // A term later than the original is safe.
-              assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote())).as(description)
+              assertThat(after.vote().term() > before.vote().term() || after.vote().equals(before.vote()))
+                  .as(description)
                   .isTrue();
             }
           }

@@ -32,7 +32,8 @@ class MembershipIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private static String changeMembership(TestCluster cluster, String node, MembershipRequest.Kind kind, String name) {
-    return cluster.node(node).changeMembership(new MembershipRequest(kind, name, false), TestCluster.soon()).join().orElse("");
+    return cluster.node(node).changeMembership(new MembershipRequest(kind, name, false), TestCluster.soon()).join()
+        .orElse("");
   }
 
   /**
@@ -68,7 +69,8 @@ class MembershipIT {
       awaitMembers(cluster, "node-1", "node-2");
       join(cluster, "node-2", "node-3");
       awaitMembers(cluster, "node-1", "node-2", "node-3");
-      assertThat(changeMembership(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3")).contains("is already a member");
+      assertThat(changeMembership(cluster, "node-3", MembershipRequest.Kind.ADD, "node-3"))
+          .contains("is already a member");
 
       // The leader can be removed too; it transfers leadership first.
       String leader = cluster.leader();

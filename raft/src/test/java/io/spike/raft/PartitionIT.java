@@ -44,7 +44,8 @@ class PartitionIT {
       cluster.write(follower, "before");
       cluster.isolate(old);
       CompletableFuture<byte[]> write = cluster.submit(follower, "during", 20);
-      Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> cluster.node(follower).abandonedProposals(old) == 1);
+      Awaitility.await().atMost(Duration.ofSeconds(30))
+          .until(() -> cluster.node(follower).abandonedProposals(old) == 1);
       assertThat(TestCluster.ordinal(write.join())).isEqualTo(2);
       cluster.heal();
       cluster.awaitEqual(2);

@@ -64,7 +64,8 @@ class ReadsDuringReplacementIT {
   }
 
   /** Returns whether leadership was lost during joint consensus. */
-  private static boolean loseLeadership(TestCluster cluster, Readers readers, ExecutorService background, Loss loss, int round)
+  private static boolean loseLeadership(TestCluster cluster, Readers readers, ExecutorService background, Loss loss,
+      int round)
       throws Exception {
     String old = cluster.leader();
     List<String> others = cluster.names().stream().filter(name -> !name.equals(old)).toList();
@@ -120,7 +121,8 @@ class ReadsDuringReplacementIT {
         // Propagate a startup failure.
         start.get();
       }
-      assertThat(System.nanoTime()).as(() -> "the replacement of " + before + ", " + describe(cluster)).isLessThan(limit);
+      assertThat(System.nanoTime()).as(() -> "the replacement of " + before + ", " + describe(cluster))
+          .isLessThan(limit);
       LockSupport.parkNanos(100_000);
     }
   }

@@ -124,7 +124,8 @@ class ReplicationIT {
       assertThat(written).isNotDone();
       CompletableFuture<?> read = cluster.node(leader).confirmRead(TestCluster.soon());
       assertThatThrownBy(() -> read.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
-      assertThat(cluster.read(cluster.follower())).as("read on a follower, whose store has committed").isEqualTo(ordinal);
+      assertThat(cluster.read(cluster.follower())).as("read on a follower, whose store has committed")
+          .isEqualTo(ordinal);
       written.complete(true);
       read.join();
       assertThat(cluster.replica(leader).size()).isEqualTo(ordinal);

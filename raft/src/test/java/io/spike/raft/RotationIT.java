@@ -85,7 +85,8 @@ class RotationIT {
   }
 
   private static void requestNewest(PeerChannel channel) {
-    ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.NEWEST, CallOptions.DEFAULT, SnapshotService.newestRequest(0));
+    ClientCalls.blockingUnaryCall(channel.forCall(), Grpc.NEWEST, CallOptions.DEFAULT,
+        SnapshotService.newestRequest(0));
   }
 
   @Test

@@ -101,7 +101,8 @@ class TransferIT {
       cluster.crash(dead);
       assertThat(
           cluster.node(leader)
-              .changeMembership(new MembershipRequest(MembershipRequest.Kind.LEAD, dead, false), TestCluster.soon()).join())
+              .changeMembership(new MembershipRequest(MembershipRequest.Kind.LEAD, dead, false), TestCluster.soon())
+              .join())
           .hasValueSatisfying(reason -> assertThat(reason).contains(dead + " is unreachable"));
     }
   }

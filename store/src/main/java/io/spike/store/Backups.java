@@ -106,7 +106,8 @@ public final class Backups {
       if (!Arrays.equals(replayed.root(), state.root())) {
         throw new DamagedException("replaying the backup's entries does not produce its stored state", null);
       }
-      boolean unsealable = state.initialized().sealed() || trial.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
+      boolean unsealable = state.initialized().sealed()
+          || trial.unsealing().unseal(unsealed.get().keys().root().key().duplicate());
       if (!unsealable || trial.unsealing().skippedEntries() > unsealed.get().skipped().count()) {
         throw new DamagedException("the backup cannot be decrypted with this cluster's root key", null);
       }

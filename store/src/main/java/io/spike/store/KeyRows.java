@@ -17,7 +17,8 @@ final class KeyRows {
   static List<WrappedKey> read(LogStore log, long sequence, byte[] stored) {
     try {
       return WrappedKey.decode(Payload.openClear(PayloadType.KEYS,
-          log.requireEntry(sequence).header().payload(PayloadType.KEYS).map(PayloadInfo::commitment).orElseThrow(), stored));
+          log.requireEntry(sequence).header().payload(PayloadType.KEYS).map(PayloadInfo::commitment).orElseThrow(),
+          stored));
     } catch (DecryptionException e) {
       throw new IllegalStateException("keys of entry " + sequence + " cannot be read: " + e.getMessage(), e);
     }

@@ -65,7 +65,8 @@ public final class LogHistory {
    * @return empty if there is no such entry or its descriptor was removed
    */
   public Optional<OpenedDescriptor> descriptor(long sequence) {
-    return opened(sequence, PayloadType.DESCRIPTOR, (decryptor, header, stored) -> decryptor.openedDescriptor(header, stored));
+    return opened(sequence, PayloadType.DESCRIPTOR,
+        (decryptor, header, stored) -> decryptor.openedDescriptor(header, stored));
   }
 
   /**

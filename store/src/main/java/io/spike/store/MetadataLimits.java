@@ -102,7 +102,8 @@ public final class MetadataLimits {
       Map<String, Usage> changes) {
     Usage change = changes.entrySet().stream().filter(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
         .reduce(Usage.NONE, Usage::plus);
-    return UsageLimits.refusal(scope, limits, log.usage(tenant, scope).plus(open.metadata().below(tenant, prefix)), change,
+    return UsageLimits.refusal(scope, limits, log.usage(tenant, scope).plus(open.metadata().below(tenant, prefix)),
+        change,
         0);
   }
 

@@ -134,7 +134,8 @@ public final class PrunableValues {
   private Optional<String> path(Unsealed open, SecretId secret, Secret head) {
     Header named = log.requireEntry(head.named()).header();
     try {
-      String path = open.decryptor().descriptor(named, log.payload(head.named(), PayloadType.DESCRIPTOR).orElseThrow()).getPath();
+      String path = open.decryptor().descriptor(named, log.payload(head.named(), PayloadType.DESCRIPTOR).orElseThrow())
+          .getPath();
       if (open.keys().of(secret.tenant).filter(keys -> keys.stream(Subject.SECRET, path).equals(secret.stream))
           .isPresent()) {
         return Optional.of(path);

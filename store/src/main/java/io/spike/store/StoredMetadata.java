@@ -56,7 +56,8 @@ public final class StoredMetadata {
     Unsealed open = unsealing.open();
     try {
       return open.decryptor().value(log.requireEntry(sequence).header(),
-          log.payload(sequence, PayloadType.VALUE).orElseThrow(() -> new DecryptionException("the payload was removed")));
+          log.payload(sequence, PayloadType.VALUE)
+              .orElseThrow(() -> new DecryptionException("the payload was removed")));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the metadata in entry " + sequence + ": " + e.getMessage(), e);
     }

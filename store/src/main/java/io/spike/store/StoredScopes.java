@@ -114,8 +114,10 @@ public final class StoredScopes {
 
   private Usage usage(Secret secret) {
     List<Secret.Version> versions = secret.versions().stream().filter(Secret.Version::hasValue).toList();
-    long bytes = versions.stream().mapToLong(version -> log.requireEntry(version.sequence()).header().payload(PayloadType.VALUE)
-        .map(PayloadInfo::size).orElse(0)).sum();
+    long bytes = versions.stream()
+        .mapToLong(version -> log.requireEntry(version.sequence()).header().payload(PayloadType.VALUE)
+            .map(PayloadInfo::size).orElse(0))
+        .sum();
     return new Usage(versions.isEmpty() ? 0 : 1, versions.size(), bytes, 0);
   }
 }

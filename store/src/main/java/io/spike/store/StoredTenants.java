@@ -36,7 +36,8 @@ public final class StoredTenants {
     try {
       return stored.isEmpty()
           ? TenantDescription.NONE
-          : TenantDescription.decode(unsealing.open().decryptor().value(log.requireEntry(entry).header(), stored.get()));
+          : TenantDescription
+              .decode(unsealing.open().decryptor().value(log.requireEntry(entry).header(), stored.get()));
     } catch (DecryptionException e) {
       throw new IllegalStateException("cannot decrypt the description in entry " + entry + ": " + e.getMessage(), e);
     }

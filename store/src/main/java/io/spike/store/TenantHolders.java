@@ -116,7 +116,8 @@ public final class TenantHolders {
       Unsealed open = unsealing.open();
       boolean matches = moved(tenant).filter(moved -> HoldersKey.matches(key, clusterId, moved.keyCheck())).isPresent();
       if (matches) {
-        unsealing.holders().put(number, tenant.lifecycle().holders().since(), new HoldersKey(key.duplicate(), clusterId));
+        unsealing.holders().put(number, tenant.lifecycle().holders().since(),
+            new HoldersKey(key.duplicate(), clusterId));
         openUnlessSealed(open, tenant);
       }
       return matches;

@@ -57,7 +57,8 @@ class AccessesTest {
   }
 
   private List<String> requests(long sequence) {
-    return f.store.accesses().recordsIn(f.store.log().requireEntry(sequence)).stream().map(AccessRecord::request).toList();
+    return f.store.accesses().recordsIn(f.store.log().requireEntry(sequence)).stream().map(AccessRecord::request)
+        .toList();
   }
 
   @Test
@@ -66,7 +67,8 @@ class AccessesTest {
     f.refuse(frame(pepsi, 2, "b", "c"), new Refusal.NothingNew());
     long second = f.accept(frame(pepsi, 3, "c")).sequence();
     long other = f.accept(frame(0, 1, "x")).sequence();
-    assertThat(f.store.accesses().recordsIn(f.store.log().requireEntry(first))).containsExactly(record("a"), record("b"));
+    assertThat(f.store.accesses().recordsIn(f.store.log().requireEntry(first))).containsExactly(record("a"),
+        record("b"));
     assertThat(requests(second)).containsExactly("c");
     assertThat(requests(other)).containsExactly("x");
     assertThat(f.store.log().requireEntry(second).header().previous()).isEqualTo(first);

@@ -216,7 +216,8 @@ class BackupsTest {
       live.unseal(back);
       assertThat(back.secrets().paths("", back.state())).containsExactly("a", "b");
       assertThat(back.secrets().find(0, "a").orElseThrow().live(0).orElseThrow().number()).isEqualTo(1);
-      assertThat(back.secrets().find(0, "b").flatMap(secret -> secret.live(0)).flatMap(back.secrets()::value)).isEmpty();
+      assertThat(back.secrets().find(0, "b").flatMap(secret -> secret.live(0)).flatMap(back.secrets()::value))
+          .isEmpty();
       assertThat(EventLogReplay.replay(back.log(), then + 1, directory.resolve("replay")).root())
           .isEqualTo(back.state().root());
     }

@@ -36,7 +36,8 @@ class CipherStoreTest {
       int coke = f.createTenant("coke");
       byte[] encrypted = f.store.keys().cipherKeys(pepsi).encrypt(TEXT);
       assertThat(encrypted).hasSize(12 + TEXT.length + 16);
-      assertThat(f.store.keys().cipherKeys(pepsi).encrypt(TEXT)).as("each encryption has its own nonce").isNotEqualTo(encrypted);
+      assertThat(f.store.keys().cipherKeys(pepsi).encrypt(TEXT)).as("each encryption has its own nonce")
+          .isNotEqualTo(encrypted);
       f.store.unsealing().seal();
       assertThatThrownBy(() -> f.store.keys().cipherKeys(pepsi)).isInstanceOf(SealedException.class);
       f.unseal(f.store);
@@ -102,7 +103,8 @@ class CipherStoreTest {
           assertThat(f.store.keys().cipherKeys(0).decrypt(blob, 0)).as("another tenant").isEmpty();
         }
         assertThat(cipherEpochOf(f, pepsi, f.store.keys().cipherKeys(pepsi).encrypt(TEXT))).isEqualTo(5);
-        assertThat(cipherEpochOf(f, 0, f.store.keys().cipherKeys(0).encrypt(TEXT))).as("another tenant's epoch is unchanged").isEqualTo(1);
+        assertThat(cipherEpochOf(f, 0, f.store.keys().cipherKeys(0).encrypt(TEXT)))
+            .as("another tenant's epoch is unchanged").isEqualTo(1);
         f.store.unsealing().seal();
         f.unseal(f.store);
       }
@@ -139,7 +141,8 @@ class CipherStoreTest {
     try (RootKey root = new RootKey(SecretBytes.copyOf(f.rootKey()), f.store.state().initialized().clusterId(), 1)) {
       f.store.log().keys((sequence, stored) -> {
         KeyRows.read(f.store.log(), sequence, stored).stream()
-            .filter(key -> key.type() == WrappedKey.Type.CIPHER && key.tenant() == tenant && canDecrypt(root, key, blob))
+            .filter(
+                key -> key.type() == WrappedKey.Type.CIPHER && key.tenant() == tenant && canDecrypt(root, key, blob))
             .forEach(key -> epochs.add(key.keyEpoch()));
         return true;
       });

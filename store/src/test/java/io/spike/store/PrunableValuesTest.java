@@ -45,7 +45,8 @@ class PrunableValuesTest {
       long then = f.store.state().sequence();
       f.prune();
       assertThat(withValue(f, dropped, hidden, other)).isEmpty();
-      assertThat(withValue(f, undeleted, live, deletedAgain, recent)).containsExactly(undeleted, live, deletedAgain, recent);
+      assertThat(withValue(f, undeleted, live, deletedAgain, recent)).containsExactly(undeleted, live, deletedAgain,
+          recent);
       assertThat(f.store.log().entry(then + 1).orElseThrow().event())
           .isEqualTo(new SecretEvent.SecretPruned(List.of(1L), List.of(other)));
       assertThat(f.store.log().entry(then + 2).orElseThrow().event())
@@ -68,7 +69,8 @@ class PrunableValuesTest {
       put(f, 0, "other");
       assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isPresent();
       f.prune();
-      assertThat(f.store.history().asOf(then).version(0, "db", 0)).as("the version was readable at that position").isPresent();
+      assertThat(f.store.history().asOf(then).version(0, "db", 0)).as("the version was readable at that position")
+          .isPresent();
       assertThat(f.store.history().asOf(then).version(0, "db", 0).flatMap(f.store.secrets()::value)).isEmpty();
     }
   }

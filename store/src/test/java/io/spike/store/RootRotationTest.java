@@ -106,7 +106,8 @@ class RootRotationTest {
         WrappedKey.Type.CIPHER, WrappedKey.Type.NAME, WrappedKey.Type.LOG, WrappedKey.Type.SEAL_TIME,
         WrappedKey.Type.TENANT, WrappedKey.Type.CIPHER, WrappedKey.Type.NAME, WrappedKey.Type.IMPORTED_CIPHER,
         WrappedKey.Type.SHARE_SET);
-    assertThat(f.store.accesses().decryptBySealTimeKey(waiting)).as("encrypted to the seal-time key before the rotations").containsExactly(7);
+    assertThat(f.store.accesses().decryptBySealTimeKey(waiting))
+        .as("encrypted to the seal-time key before the rotations").containsExactly(7);
     assertThat(f.store.rootRotation().epochs()).extracting(RootEpoch::number).containsExactly(3, 2, 1);
     assertThat(cluster().removed()).as("old keys are marked for erasure").isEqualTo(cluster().last());
   }
@@ -203,7 +204,8 @@ class RootRotationTest {
         }
       }
       for (List<WrappedKey> wrong : List.of(List.<WrappedKey>of(), rewrapped.subList(0, 4), row.subList(0, 5),
-          rewrapped.reversed(), List.of(rewrapped.get(0), rewrapped.get(1), rewrapped.get(2), rewrapped.get(3), rewrapped.get(3)))) {
+          rewrapped.reversed(),
+          List.of(rewrapped.get(0), rewrapped.get(1), rewrapped.get(2), rewrapped.get(3), rewrapped.get(3)))) {
         f.refuse(rewrap(next, keys, List.of(1L), wrong), new Refusal.Malformed());
       }
       f.refuse(rewrap(next, keys, List.of(2L), List.of()), new Refusal.NothingNew());
@@ -286,7 +288,8 @@ class RootRotationTest {
   static byte[] start(StoreFixture f, boolean dropsRecovery, byte[] next) {
     try (SecretBytes key = SecretBytes.copyOf(next); SecretBytes coefficients = Crypto.randomKey()) {
       return f.store.rootRotation().proposeStart(epoch(f) + 1, key, 2,
-          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), coefficients, StoreFixture.ALICE, dropsRecovery,
+          List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)), coefficients, StoreFixture.ALICE,
+          dropsRecovery,
           "start");
     }
   }

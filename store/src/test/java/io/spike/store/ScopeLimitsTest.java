@@ -310,7 +310,8 @@ class ScopeLimitsTest {
       }
       store.unseal(next);
       assertThat(next.state().root()).isEqualTo(store.store.state().root());
-      byte[] write = next.requests().encrypt(acme, StoreFixture.ALICE, "after", store.clock + 1_000_000_000L, next.state(),
+      byte[] write = next.requests().encrypt(acme, StoreFixture.ALICE, "after", store.clock + 1_000_000_000L,
+          next.state(),
           List.of(write("team-a/y", "{}")));
       store.refuse(write, new Refusal.LimitReached(1, MAX_SECRETS, 1, 1));
       next.replica().apply(store.raftLog.getLast().at(), store.raftLog.getLast().batch());

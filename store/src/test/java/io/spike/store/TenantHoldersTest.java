@@ -136,8 +136,10 @@ class TenantHoldersTest {
         () -> f.store.policies().allowsWithin(caller, "tenants/held", Permission.READ),
         () -> f.store.policies().allowsWithin(caller, "", Permission.READ),
         () -> f.store.secrets().paths("tenants/held/", f.store.state()),
-        () -> f.store.secrets().firstPath(path, path, f.store.state()), () -> f.store.secrets().anyPath("tenants/held/d", _ -> true),
-        () -> f.store.history().asOf(written).policies(held), () -> f.store.history().asOf(written).paths("tenants/held/"),
+        () -> f.store.secrets().firstPath(path, path, f.store.state()),
+        () -> f.store.secrets().anyPath("tenants/held/d", _ -> true),
+        () -> f.store.history().asOf(written).policies(held),
+        () -> f.store.history().asOf(written).paths("tenants/held/"),
         () -> f.store.history().asOf(written).explain(caller, path, Permission.READ));
     assertThat(reads).allSatisfy(read -> assertThatThrownBy(read).isInstanceOf(SealedException.class));
     assertThat(f.store.keys().isOpen(held)).isFalse();
@@ -151,7 +153,8 @@ class TenantHoldersTest {
     assertThat(f.store.policies().allowsWithin(caller, "", Permission.READ)).as("by another tenant's policy").isTrue();
 
     f.accept(f.encrypt(SYSTEM, sealed(1)));
-    assertThat(f.store.policies().allowing(caller, path, Permission.READ)).as("the log records that the tenant is sealed").isEmpty();
+    assertThat(f.store.policies().allowing(caller, path, Permission.READ))
+        .as("the log records that the tenant is sealed").isEmpty();
     assertThat(f.store.history().asOf(written).policies(held)).isEmpty();
     assertThat(f.store.secrets().paths("tenants/held/", f.store.state())).isEmpty();
     assertThat(f.store.unsealing().skippedEntries()).isZero();
@@ -247,10 +250,12 @@ class TenantHoldersTest {
     provideKey(key);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
     f.refuse(f.encrypt(SYSTEM, new TenantMutation.MoveKeys("held", new TenantCommand.MoveKeys(
-        new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(), List.of(tenant().lifecycle().holders().since())),
+        new TenantEvent.TenantKeysMoved(held, 0, new byte[0], List.of(),
+            List.of(tenant().lifecycle().holders().since())),
         tenant().last()), List.of())), new Refusal.TenantSealed());
     f.accept(f.encrypt(SYSTEM, sealed(0)));
-    assertThatThrownBy(() -> f.store.secrets().find(held, "db")).as("the holders' key is required").isInstanceOf(SealedException.class);
+    assertThatThrownBy(() -> f.store.secrets().find(held, "db")).as("the holders' key is required")
+        .isInstanceOf(SealedException.class);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
 
     assertThat(provideKey(key)).isTrue();

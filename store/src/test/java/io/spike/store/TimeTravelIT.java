@@ -136,7 +136,8 @@ class TimeTravelIT {
       for (long version = 0; version < 12; version++) {
         String then = seen.values().get(path + "@" + version);
         Optional<Secret.Version> found = past.version(0, path, version);
-        Optional<String> value = found.flatMap(f.store.secrets()::value).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        Optional<String> value = found.flatMap(f.store.secrets()::value)
+            .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
         if (found.isPresent() && value.isEmpty()) {
           assertThat(then).as("a value destroyed since").isNotEmpty();
         } else {

@@ -326,7 +326,8 @@ class SyncIT {
     leader.process().destroy();
     leader.process().waitFor();
     assertThat(
-        fixture.kubernetes.leases().inNamespace("spike").withName("spike-sync").get().getSpec().getLeaseDurationSeconds())
+        fixture.kubernetes.leases().inNamespace("spike").withName("spike-sync").get().getSpec()
+            .getLeaseDurationSeconds())
         .as("fabric8 releases a Lease by shortening it").isOne();
     patch("web", "edited", "{\"stringData\":{\"key\":\"edited\"}}");
     patch("web", "shrunk", "{\"data\":{\"key\":null}}");

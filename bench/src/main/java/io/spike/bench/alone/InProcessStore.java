@@ -45,8 +45,9 @@ public final class InProcessStore implements AutoCloseable {
   public static InProcessStore begin(Path directory, int tenants) throws IOException {
     InProcessStore inProcess = new InProcessStore(EventStore.open(directory));
     try (RootKey root = new RootKey(rootKey(), Crypto.random(16), 1)) {
-      inProcess.begin(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
-          Crypto.random(32), CALLER));
+      inProcess
+          .begin(ClusterProposals.initialize(root, 2, List.of(Crypto.random(32), Crypto.random(32), Crypto.random(32)),
+              Crypto.random(32), CALLER));
     }
     inProcess.unseal();
     inProcess.begin(inProcess.store.control().distributed(CALLER, 1));

@@ -113,7 +113,8 @@ public final class AuditCommand extends BenchVerb {
       long kept = cpu();
       Writer writer = writer(inProcess);
       inProcess.store().projections().add(index);
-      try (JournalTask _ = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE, "spiffe://a/b",
+      try (JournalTask _ = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE,
+          "spiffe://a/b",
           _ -> mode)) {
         while (journal.backlog().bytes() > 0 || index.position() < inProcess.store().state().sequence()) {
           Thread.sleep(10);
@@ -170,8 +171,9 @@ public final class AuditCommand extends BenchVerb {
   private static CompletableFuture<byte[]> applied(InProcessStore inProcess, byte[] proposal) {
     try {
       return CompletableFuture
-          .completedFuture(BatchFrame.outcomes(inProcess.apply(BatchFrame.encode(InProcessStore.START, List.of(proposal))))
-              .getFirst());
+          .completedFuture(
+              BatchFrame.outcomes(inProcess.apply(BatchFrame.encode(InProcessStore.START, List.of(proposal))))
+                  .getFirst());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -214,7 +216,8 @@ public final class AuditCommand extends BenchVerb {
               newest - HOUR)));
       measureQuery("an identity's newest " + PAGE, index,
           (found, i) -> page(found, filter(read(i % identities, 0, 0, "").actor(), "", 0)));
-      measureQuery("who read a secret, ever", index, (found, i) -> found.usesOf(read(0, i % secrets, 0, "").path()).size());
+      measureQuery("who read a secret, ever", index,
+          (found, i) -> found.usesOf(read(0, i % secrets, 0, "").path()).size());
       measureQuery("who read a secret in a day", index, (found, i) -> found
           .uses(filter("", read(0, i % secrets, 0, "").path(), newest - 24 * HOUR), null, records).uses().size());
       print("index rebuilt in %.0f s%n", rebuild(inProcess, index));

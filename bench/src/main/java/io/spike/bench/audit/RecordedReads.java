@@ -101,13 +101,15 @@ final class RecordedReads implements AutoCloseable {
     inProcess.store().projections().add(index);
     journal = Journal.open(directory.resolve("journal"), InstantSource.system(), _ -> 0);
     Writer writer = writing.apply(inProcess);
-    task = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE, NEXUS.toString(), _ -> mode());
+    task = new JournalTask(journal, inProcess.store(), writer, InstantSource.system(), NODE, NEXUS.toString(),
+        _ -> mode());
     kept = new AccessJournal(inProcess.store(), journal, task, _ -> mode());
     int tenant = inProcess.store().tenants().number("tenant-1").orElseThrow();
     for (int i = 0; i < SECRETS; i++) {
-      inProcess.accept(BatchFrame.encode(InProcessStore.START, List.of(inProcess.encrypt(tenant, "put-" + i, InProcessStore.START,
-          Mutation.of("secret-" + i, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
-              ("{\"value\":\"" + "x".repeat(256) + "\"}").getBytes(UTF_8))))));
+      inProcess.accept(BatchFrame.encode(InProcessStore.START,
+          List.of(inProcess.encrypt(tenant, "put-" + i, InProcessStore.START,
+              Mutation.of("secret-" + i, new SecretCommand.WriteSecret(OptionalLong.empty(), 10),
+                  ("{\"value\":\"" + "x".repeat(256) + "\"}").getBytes(UTF_8))))));
       requests.add(SecretCodecs.GET_REQUEST.encode(new GetSecretRequest("tenants/tenant-1/secret-" + i, 0)));
     }
     server = MtlsServer
@@ -130,7 +132,8 @@ final class RecordedReads implements AutoCloseable {
     Tenants tenants = new Tenants(inProcess.store(), reader, writer, false);
     MetadataReader metadata = new MetadataReader(inProcess.store(), InstantSource.system());
     SpikeApi api = new SpikeApi(SecretRoutes.of(
-        new SecretService(inProcess.store(), tenants, reader, writer, metadata, InstantSource.system(), ValuesJson::names,
+        new SecretService(inProcess.store(), tenants, reader, writer, metadata, InstantSource.system(),
+            ValuesJson::names,
             10,
             _ -> Optional.empty()),
         new SecretImport(inProcess.store(), tenants, reader, writer, metadata, 10)));
@@ -140,7 +143,9 @@ final class RecordedReads implements AutoCloseable {
       }
     });
     return new Router(List.of(api), Authenticator.CERTIFICATES,
-        new Authorizer(Roles.from(java.util.Map.of()), inProcess.store().policies()::allowing, inProcess.store().tenants()::number), audit, _ -> {},
+        new Authorizer(Roles.from(java.util.Map.of()), inProcess.store().policies()::allowing,
+            inProcess.store().tenants()::number),
+        audit, _ -> {},
         new NodeState(self, List.of(self), inProcess.store(), InstantSource.system(), "", ""), reader::confirm);
   }
 

@@ -22,7 +22,8 @@ public class JsonBenchmark {
 
   private byte[] body = SecretCodecs.PUT_REQUEST.encode(
       new PutSecretRequest("tenants/acme/" + Samples.path(0), SecretValues.of(Map.of("password", Samples.password()))));
-  private byte[] getRequest = SecretCodecs.GET_REQUEST.encode(new GetSecretRequest("tenants/acme/" + Samples.path(0), 0));
+  private byte[] getRequest = SecretCodecs.GET_REQUEST
+      .encode(new GetSecretRequest("tenants/acme/" + Samples.path(0), 0));
   private byte[] value = Samples.value();
 
   @Benchmark

@@ -100,7 +100,8 @@ public class RouteBenchmark {
                 new SecretService(store, tenants, reader, writer, metadata, time, ValuesJson::names, VERSIONS_KEPT,
                     _ -> Optional.empty()),
                 new SecretImport(store, tenants, reader, writer, metadata, VERSIONS_KEPT))),
-        new Authorizer(Roles.from(Map.of()), store.policies()::allowing, store.tenants()::number), new Audit((_, _, _) -> {}, _ -> {}),
+        new Authorizer(Roles.from(Map.of()), store.policies()::allowing, store.tenants()::number),
+        new Audit((_, _, _) -> {}, _ -> {}),
         new AuditStream(line -> auditBytes += line.length, true), store::state);
     for (int i = 0; i < UNMEASURED; i++) {
       put();

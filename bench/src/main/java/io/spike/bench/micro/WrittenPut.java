@@ -22,7 +22,8 @@ record WrittenPut(byte[] proposal, byte[] entry) {
     try (InProcessStore inProcess = InProcessStore.begin(directory, 2)) {
       byte[] proposal = inProcess.encrypt(1, "request", InProcessStore.START, Samples.put(0));
       inProcess.accept(BatchFrame.encode(InProcessStore.START, List.of(proposal)));
-      return new WrittenPut(proposal, inProcess.store().log().stored(inProcess.store().state().sequence()).orElseThrow());
+      return new WrittenPut(proposal,
+          inProcess.store().log().stored(inProcess.store().state().sequence()).orElseThrow());
     } finally {
       FileTrees.delete(directory);
     }

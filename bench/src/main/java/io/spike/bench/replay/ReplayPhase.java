@@ -130,7 +130,8 @@ public final class ReplayPhase {
     int changed = RaftLog.changed(secrets);
     Past past = store.history().asOf(store.state().sequence() - recent);
     long instant = store.state().logTime() - RaftLog.time(recent);
-    Read live = i -> store.secrets().find(i % RaftLog.TENANTS, RaftLog.path(i)).flatMap(s -> s.live(0)).flatMap(store.secrets()::value);
+    Read live = i -> store.secrets().find(i % RaftLog.TENANTS, RaftLog.path(i)).flatMap(s -> s.live(0))
+        .flatMap(store.secrets()::value);
     Read position = i -> past.version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store.secrets()::value);
     Read when = i -> store.history().asOf(store.history().sequenceAt(instant, store.state()))
         .version(i % RaftLog.TENANTS, RaftLog.path(i), 0).flatMap(store.secrets()::value);

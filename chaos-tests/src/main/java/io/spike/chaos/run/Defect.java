@@ -47,8 +47,8 @@ enum Defect {
       case FORGET_REQUEST_IDS -> build.edit("store", "io/spike/store/log/Applier",
           "Outcome earlier = repeated(proposal);", "Outcome earlier = null;");
       // The client numbers its requests, so this drops one record in ten.
-      case DROP_AUDIT_RECORD -> build.edit("nexus", "io/spike/nexus/audit/Audit", "answers.keep(answer);",
-          "if (!answer.request().matches(\"r[0-9]*5\")) { answers.keep(answer); }");
+      case DROP_AUDIT_RECORD -> build.edit("nexus", "io/spike/nexus/audit/Audit", "accessLog.append(event);",
+          "if (!event.requestId().matches(\"r[0-9]*5\")) { accessLog.append(event); }");
     }
   }
 

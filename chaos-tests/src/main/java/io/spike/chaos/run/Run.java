@@ -113,7 +113,7 @@ final class Run {
         load.startDestroying(random);
       }
       // A short schedule at a low rate can end before the slower workloads have completed a cycle.
-      Await.within(ProgressChecker.LIMIT, 
+      Await.within(ProgressChecker.LIMIT,
           () -> CoverageChecker.missingRequests(recorder.history(), schedule.faultCount()).isEmpty());
       load.stop();
       nemesis.awaitRecovery();

@@ -38,7 +38,8 @@ public final class AuditRetention extends ClusterVerb {
     Long accessDays = days(parsed, ACCESS_RECORDS);
     Long denialDays = days(parsed, DENIALS);
     return client -> {
-      Retention retention = client.audit().retention(arguments.isEmpty() ? "" : arguments.getFirst(), accessDays, denialDays);
+      Retention retention = client.audit().retention(arguments.isEmpty() ? "" : arguments.getFirst(), accessDays,
+          denialDays);
       console.out().print("answers  " + text(retention.answers()) + "\ndenials  " + text(retention.denials()) + "\n");
       return ExitCode.OK;
     };

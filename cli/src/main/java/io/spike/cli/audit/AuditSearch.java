@@ -140,7 +140,8 @@ public final class AuditSearch extends ClusterVerb {
   }
 
   private static Rows rows(Console console, Format format) {
-    return new Rows(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count", "outcome", "actor",
+    return new Rows(console.out(), format, TABLE_COLUMNS, "time", "operation", "path", "version", "count", "outcome",
+        "actor",
         "policy", "position", "last", "tenant", "node", "request", "address", "presenter", "login");
   }
 

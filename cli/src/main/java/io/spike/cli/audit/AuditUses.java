@@ -166,7 +166,8 @@ public final class AuditUses extends ClusterVerb {
       Gaps gaps = new Gaps();
       List<SecretUse> uses = query
           .run(new QueryContext(client.audit().onGap(gaps), gaps, console, given, span, parsed.values(IGNORE_KEY)));
-      Rows rows = new Rows(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count", "last", "actor",
+      Rows rows = new Rows(console.out(), format, TABLE_COLUMNS, "path", "version", "state", "how", "count", "last",
+          "actor",
           "policy", "grant", "first", "allowed", "note");
       if (uses.stream().anyMatch(use -> remark(use) != null))
         rows.showLastColumn();

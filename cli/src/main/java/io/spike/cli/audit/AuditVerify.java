@@ -75,7 +75,8 @@ public final class AuditVerify implements Verb {
           // Older versions could not put the names of tenants into the file.
           return oldFindings ? ExitCode.OK : ExitCode.INCOMPLETE;
         }
-      } else if (Evidence.hasFormat(AuditSpan.FORMAT, bundle) || Evidence.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
+      } else if (Evidence.hasFormat(AuditSpan.FORMAT, bundle)
+          || Evidence.hasFormat(AuditSpan.FORMAT_WITH_SUPPORT, bundle)) {
         SpanVerifier.Proven span = SpanVerifier.verify(bundle, key);
         requireNoRemovals("span", span.closed(), parsed);
         String signed = verifyCosignature(witness, span.head());

@@ -100,7 +100,8 @@ final class Cosigning {
    * @param head extracts the checkpoint from a response
    * @param withCheckpoint replaces the checkpoint in a response
    */
-  <T> T cosign(SpikeClient client, Supplier<T> newest, Function<T, String> head, BiFunction<T, String, T> withCheckpoint)
+  <T> T cosign(SpikeClient client, Supplier<T> newest, Function<T, String> head,
+      BiFunction<T, String, T> withCheckpoint)
       throws CommandException {
     if (witness == null || key == null)
       return newest.get();

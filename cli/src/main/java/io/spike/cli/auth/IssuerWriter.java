@@ -62,7 +62,8 @@ record IssuerWriter(SpikeClient client, Parsed parsed, Console console) {
     String outcome = isDryRun() ? "would be updated (dry run)" : "updated";
     console.out().println("Issuer '" + updated.name() + "' " + (updated.equals(old) ? "is unchanged" : outcome) + ".");
     List<String> revoked = old.roles().stream()
-        .filter(oldRole -> updated.roles().stream().noneMatch(role -> role.id() == oldRole.id())).map(IssuerRole::name).toList();
+        .filter(oldRole -> updated.roles().stream().noneMatch(role -> role.id() == oldRole.id())).map(IssuerRole::name)
+        .toList();
     if (!revoked.isEmpty())
       console.out().println("Existing tokens of these roles " + (isDryRun() ? "would no longer be" : "are no longer")
           + " valid: " + String.join(", ", revoked));

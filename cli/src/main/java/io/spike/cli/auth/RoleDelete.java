@@ -32,7 +32,8 @@ final class RoleDelete extends ClusterVerb {
       Issuer old = IssuerCalls.get(client, IssuerFlags.tenant(parsed), names.getFirst());
       List<IssuerRole> others = IssuerCalls.rolesExcept(old, IssuerCalls.role(old, name).name());
       IssuerWriter writer = new IssuerWriter(client, parsed, console);
-      if (writer.isDryRun() || Confirmation.confirm(parsed, console, "Delete role '" + name + "' and revoke its tokens?"))
+      if (writer.isDryRun()
+          || Confirmation.confirm(parsed, console, "Delete role '" + name + "' and revoke its tokens?"))
         writer.replaceConfirmed(old, old.with(others, 0));
       return ExitCode.OK;
     };

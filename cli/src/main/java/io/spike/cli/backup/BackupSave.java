@@ -30,7 +30,8 @@ public final class BackupSave extends ClusterVerb {
   protected Call prepare(Parsed parsed, Console console) throws CommandException {
     String name = parsed.arguments(1, 1).getFirst();
     return client -> {
-      try (OutputTarget file = OutputTarget.of(name, console); Progress progress = Progress.start(console, "saving the backup")) {
+      try (OutputTarget file = OutputTarget.of(name, console);
+          Progress progress = Progress.start(console, "saving the backup")) {
         client.backups().save(progress.counting(file));
         file.finish();
       } catch (IOException e) {

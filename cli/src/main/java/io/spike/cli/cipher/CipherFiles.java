@@ -27,7 +27,8 @@ final class CipherFiles {
   static final String FILE = "--file";
   static final String OUT = "--out";
 
-  private static final long MAX_INPUT_BYTES = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES + CipherFormat.TAG_BYTES;
+  private static final long MAX_INPUT_BYTES = (long) Limits.MAX_CIPHER_BYTES + CipherFormat.HEAD_BYTES
+      + CipherFormat.TAG_BYTES;
   /** Piped input up to this size is buffered, so that the request can be retried on another node. */
   private static final int MAX_BUFFERED_BYTES = 1024 * 1024;
   /** Inputs up to this size are sent too quickly for a progress line. */
@@ -69,7 +70,9 @@ final class CipherFiles {
 
   /** @param length -1 if unknown */
   private static InputStream withProgress(InputStream in, long length, Console console) {
-    return length >= 0 && length <= PROGRESS_THRESHOLD_BYTES ? in : Progress.start(console, "sending", "", length).counting(in);
+    return length >= 0 && length <= PROGRESS_THRESHOLD_BYTES
+        ? in
+        : Progress.start(console, "sending", "", length).counting(in);
   }
 
   private static Upload pipe(InputStream in, String name, Console console) throws CommandException {
@@ -97,6 +100,7 @@ final class CipherFiles {
   }
 
   static int write(Parsed parsed, Console console, byte[] bytes) throws CommandException {
-    return process(new Upload(InputStream::nullInputStream, 0, true), parsed, console, (_, output) -> output.write(bytes));
+    return process(new Upload(InputStream::nullInputStream, 0, true), parsed, console,
+        (_, output) -> output.write(bytes));
   }
 }

@@ -59,7 +59,8 @@ public record GlobalOptions(List<String> addresses, Duration timeout, @Nullable 
   public static Command addTimeout(Command command, String defaultValue) {
     return command
         .with(Flag
-            .value("TIME", "timeout including retries, such as 500ms, 10s or 1m (default: " + defaultValue + ")", TIMEOUT)
+            .value("TIME", "timeout including retries, such as 500ms, 10s or 1m (default: " + defaultValue + ")",
+                TIMEOUT)
             .orEmpty());
   }
 

@@ -119,8 +119,9 @@ public final class EnvFile {
       at++;
     }
     if (head.group().endsWith(":") && !isQuote(at) && !text.startsWith("`", at) && opensYamlStructure(begin))
-      throw syntaxError(begin, "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or "
-          + "quote the value");
+      throw syntaxError(begin,
+          "nested YAML is not supported in a .env file; convert the file to JSON and use --json, or "
+              + "quote the value");
     String value = text.startsWith("`", at) ? backticked() : isQuote(at) ? quoted() : unquoted(at > head.end());
     if (value.indexOf('\0') >= 0)
       throw syntaxError(begin, "the value contains a NUL character");

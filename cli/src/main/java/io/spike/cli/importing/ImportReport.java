@@ -123,13 +123,15 @@ final class ImportReport {
     Fields document = new Fields().add("dryRun", dryRun).add("complete", complete).add("versions", fields(versions))
         .add("policies", fields(policies)).add("mounts", fields(mounts).add("paths", aliases))
         .add("notCarried",
-            omissions.stream().map(omission -> new Fields().add("what", omission.what).add("why", omission.reason)).toList())
+            omissions.stream().map(omission -> new Fields().add("what", omission.what).add("why", omission.reason))
+                .toList())
         .add("endedBy", endedBy);
     new Renderer(out, format).print(document, () -> printText(out));
   }
 
   private static Fields fields(Count count) {
-    return new Fields().add("carried", count.imported).add("alreadyThere", count.alreadyPresent).add("notCarried", count.skipped);
+    return new Fields().add("carried", count.imported).add("alreadyThere", count.alreadyPresent).add("notCarried",
+        count.skipped);
   }
 
   private void printText(PrintStream out) {

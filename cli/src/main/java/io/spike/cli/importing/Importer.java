@@ -80,7 +80,8 @@ final class Importer {
       versions.remove(versions.firstKey());
     }
     if (!secret.timesKnown())
-      report.skipSecret(path, "the source does not report when its versions were written; they get the secret's timestamp");
+      report.skipSecret(path,
+          "the source does not report when its versions were written; they get the secret's timestamp");
     // Include existing versions: SPIKE can reuse a number and its timestamp for a different value.
     for (Map.Entry<Long, Instant> version : versions.entrySet()) {
       if (!importVersion(path, version.getKey(), version.getValue(), secret))
@@ -139,8 +140,9 @@ final class Importer {
       report.skipPolicy(listed.name(), sourceSkipReason(e));
       return;
     }
-    importer.importPolicy(new PutPolicyRequest(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions(),
-        OptionalLong.of(0)));
+    importer.importPolicy(
+        new PutPolicyRequest(policy.name(), policy.spiffeIdPattern(), policy.pathPattern(), policy.permissions(),
+            OptionalLong.of(0)));
   }
 
   // ---- error handling

@@ -66,7 +66,8 @@ public final class OperatorImport extends ClusterVerb {
     Console sourceConsole = sourceConsole(parsed, console);
     ImportReport report = new ImportReport(parsed.has(DRY_RUN));
     return client -> {
-      try (SpikeClient source = sourceConsole.connector().connect(sourceConsole, sourceOptions(from, client.options()))) {
+      try (SpikeClient source = sourceConsole.connector().connect(sourceConsole,
+          sourceOptions(from, client.options()))) {
         try {
           new Importer(source, client, parsed.has(DRY_RUN), report, console).run();
         } finally {
@@ -78,7 +79,8 @@ public final class OperatorImport extends ClusterVerb {
   }
 
   private static GlobalOptions sourceOptions(List<String> from, CallOptions targetOptions) {
-    return new GlobalOptions(from, Objects.requireNonNull(targetOptions.deadline(), "every command has a deadline"), null, "",
+    return new GlobalOptions(from, Objects.requireNonNull(targetOptions.deadline(), "every command has a deadline"),
+        null, "",
         "");
   }
 

@@ -156,7 +156,8 @@ final class VaultImporter {
     String what = "settings of mount " + mount.path();
     Map<String, RawJson> sourceSettings;
     try {
-      sourceSettings = source.read(VaultApi.encoded(mount.path()) + "config").<Map<String, RawJson>>map(RawJson::members)
+      sourceSettings = source.read(VaultApi.encoded(mount.path()) + "config")
+          .<Map<String, RawJson>>map(RawJson::members)
           .orElse(Map.of());
     } catch (VaultApi.StatusException e) {
       rethrowUnlessItemSpecific(e);
@@ -253,7 +254,8 @@ final class VaultImporter {
   /**
    * Imports a KV version 1 secret, which has one value and no timestamp. A different existing value is not overwritten.
    */
-  private void importUnversioned(VaultMount mount, String name, String targetPath) throws IOException, InterruptedException {
+  private void importUnversioned(VaultMount mount, String name, String targetPath)
+      throws IOException, InterruptedException {
     Optional<RawJson> data = source.read(VaultApi.encoded(mount.path() + name));
     if (data.isPresent()) {
       Instant fixedTime = Instant.EPOCH.plusSeconds(1);
@@ -261,7 +263,8 @@ final class VaultImporter {
     }
   }
 
-  private void importVersions(VaultMount mount, String name, String targetPath) throws IOException, InterruptedException {
+  private void importVersions(VaultMount mount, String name, String targetPath)
+      throws IOException, InterruptedException {
     Optional<RawJson> found = source.read(VaultApi.encoded(mount.path() + "metadata/" + name));
     if (found.isEmpty()) {
       return;
@@ -299,7 +302,8 @@ final class VaultImporter {
       } else if (number < versions.lastKey()) {
         skipVersion(targetPath, number, removalReason);
       } else if (targetVersion != null && !destroyedInTarget) {
-        skipVersion(targetPath, number, removalReason + "; this cluster has values for the same version number and keeps them");
+        skipVersion(targetPath, number,
+            removalReason + "; this cluster has values for the same version number and keeps them");
       } else {
         importTombstone(secret, number, time(version.get("created_time")), removalReason);
       }
@@ -332,7 +336,8 @@ final class VaultImporter {
     return Objects.requireNonNull(value).text().equals("true");
   }
 
-  private void importLiveVersion(Secret secret, long number, Map<String, RawJson> version) throws IOException, InterruptedException {
+  private void importLiveVersion(Secret secret, long number, Map<String, RawJson> version)
+      throws IOException, InterruptedException {
     Optional<RawJson> data = source.read(secret.data + "?version=" + number)
         .map(response -> response.members().get("data"));
     if (data.isEmpty() || !data.get().isObject()) {
@@ -344,16 +349,19 @@ final class VaultImporter {
       skipSecret(secret.targetPath,
           "version " + number + " expires in the source at " + deletionTime + "; the imported copy does not expire");
     }
-    importValues(secret.targetPath, number, data.get(), time(version.get("created_time")), secret.created, secret.maxVersions);
+    importValues(secret.targetPath, number, data.get(), time(version.get("created_time")), secret.created,
+        secret.maxVersions);
   }
 
   /** Imports the newest version as destroyed, so that readers do not get an older version as the latest. */
   private void importTombstone(Secret secret, long number, Instant written, String removalReason) {
-    try (ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(secret.targetPath), number, null, written,
+    try (ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(secret.targetPath), number, null,
+        written,
         secret.created, secret.maxVersions, null, true, dryRun)) {
       sendWithRetries(request);
       skipVersion(secret.targetPath, number,
-          removalReason + "; it is marked as destroyed in this cluster so that Vault clients do not get an older version");
+          removalReason
+              + "; it is marked as destroyed in this cluster so that Vault clients do not get an older version");
     } catch (SpikeException e) {
       skipVersion(secret.targetPath, number, removalReason + "; " + skipReason(e));
     }
@@ -363,9 +371,11 @@ final class VaultImporter {
     return GoTime.parse(Objects.requireNonNull(value).text());
   }
 
-  private void importValues(String targetPath, long number, RawJson data, Instant written, Instant created, long maxVersions) {
+  private void importValues(String targetPath, long number, RawJson data, Instant written, Instant created,
+      long maxVersions) {
     try (data;
-        ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null, written, created, maxVersions,
+        ImportSecretRequest request = new ImportSecretRequest(withTenantPrefix(targetPath), number, null, written,
+            created, maxVersions,
             data.bytes(), false, dryRun)) {
       boolean imported = sendWithRetries(request);
       synchronized (report) {
@@ -463,7 +473,8 @@ final class VaultImporter {
           role.policies().stream().flatMap(name -> rules.getOrDefault(name, List.of()).stream()).toList(), denials);
       Set<String> skipReasons = new TreeSet<>();
       for (VaultMount mount : mounts) {
-        permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add).forEach(grant -> importGrant(importer, role, mount, grant, skipReasons));
+        permissions.grantsFor(mount.path(), mount.versioned(), skipReasons::add)
+            .forEach(grant -> importGrant(importer, role, mount, grant, skipReasons));
       }
       skipReasons.forEach(reason -> report.skipPolicy("of role " + role.name(), reason));
     }
@@ -484,15 +495,19 @@ final class VaultImporter {
     return rules.stream().map(VaultRule::conditional).toList();
   }
 
-  private void importGrant(PolicyImporter importer, VaultRoles.Role role, VaultMount mount, VaultPermissions.Grant grant,
+  private void importGrant(PolicyImporter importer, VaultRoles.Role role, VaultMount mount,
+      VaultPermissions.Grant grant,
       Set<String> skipReasons) {
     String targetPath = withTenantPrefix(mount.targetPath(grant.path()));
     String end = grant.isPrefix() ? "*" : "";
     PutPolicyRequest policy = new PutPolicyRequest("vault/" + role.name() + " " + targetPath + end, role.ids(),
-        "^" + VaultRoles.literal(targetPath) + (grant.isPrefix() ? ".*$" : "$"), grant.permissions(), OptionalLong.of(0));
+        "^" + VaultRoles.literal(targetPath) + (grant.isPrefix() ? ".*$" : "$"), grant.permissions(),
+        OptionalLong.of(0));
     if (grant.isPrefix() && ("tenants/".startsWith(targetPath) || "spike/system/".startsWith(targetPath))
-        || coversOtherMounts(mount, grant) || !importer.has(policy) && coversPreexistingSecrets(targetPath, grant.isPrefix())) {
-      skipReasons.add("'" + targetPath + end + "' would also grant access to paths that were not imported from this mount");
+        || coversOtherMounts(mount, grant)
+        || !importer.has(policy) && coversPreexistingSecrets(targetPath, grant.isPrefix())) {
+      skipReasons
+          .add("'" + targetPath + end + "' would also grant access to paths that were not imported from this mount");
       return;
     }
     importer.importPolicy(policy);

@@ -74,7 +74,8 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     for (String folder : versioned ? List.of("data/", "metadata/") : List.of("")) {
       if (rule.path().startsWith(mount + folder)) {
         return Optional
-            .of(new VaultRule(rule.path().substring(mount.length() + folder.length()), rule.isPrefix(), false, Set.of()));
+            .of(new VaultRule(rule.path().substring(mount.length() + folder.length()), rule.isPrefix(), false,
+                Set.of()));
       }
     }
     return Optional.empty();
@@ -95,9 +96,11 @@ record VaultPermissions(List<VaultRule> rules, List<VaultRule> denials) {
     if (reads && (lists || !target.isPrefix())) {
       permissions.add("read");
     } else if (reads) {
-      onSkipped.accept("read access to '" + target + "' without list access: in SPIKE, 'read' also reveals secret names");
+      onSkipped
+          .accept("read access to '" + target + "' without list access: in SPIKE, 'read' also reveals secret names");
     }
-    if ((!reads && isGranted(data, target, "read")) || (!lists && target.isPrefix() && isGranted(metadata, target, "list"))
+    if ((!reads && isGranted(data, target, "read"))
+        || (!lists && target.isPrefix() && isGranted(metadata, target, "list"))
         || (!writes && (isGranted(data, target, "create") || isGranted(data, target, "update")))) {
       onSkipped.accept("another rule restricts part of '" + target + "', which SPIKE policies cannot express");
     }

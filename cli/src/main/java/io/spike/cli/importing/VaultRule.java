@@ -57,7 +57,8 @@ record VaultRule(String path, boolean isPrefix, boolean inexact, Set<String> cap
     for (Field field : fields) {
       switch (field.key().toLowerCase(Locale.ROOT)) {
         case "capabilities" -> capabilities.addAll(texts(field.value()));
-        case "policy" -> texts(field.value()).forEach(name -> capabilities.addAll(LEGACY.getOrDefault(name, Set.of(DENY))));
+        case "policy" ->
+          texts(field.value()).forEach(name -> capabilities.addAll(LEGACY.getOrDefault(name, Set.of(DENY))));
         case "comment" -> {
           // Vault ignores it.
         }

@@ -50,7 +50,8 @@ final class VersionProbe {
         deleted.add(number);
       }
     }
-    for (int calls = live.size() > MAX_PROBED_VERSIONS ? 0 : PROBES_PER_VERSION * live.size(); calls > 0 && !isComplete(); calls--) {
+    for (int calls = live.size() > MAX_PROBED_VERSIONS ? 0 : PROBES_PER_VERSION * live.size(); calls > 0
+        && !isComplete(); calls--) {
       probe(0);
     }
     SortedMap<Long, Instant> found = new TreeMap<>();

@@ -64,7 +64,8 @@ public final class YamlFile {
     int line = e.getProblemMark().map(Mark::getLine).orElse(-1);
     String start = e.getContextMark().filter(mark -> mark.getLine() != line && e.getContext() != null)
         .map(mark -> " (" + e.getContext() + " that starts on line " + (mark.getLine() + 1) + ")").orElse("");
-    return CommandException.usage(location(file, e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + start + ".");
+    return CommandException
+        .usage(location(file, e.getProblemMark()) + ": invalid YAML: " + e.getProblem() + start + ".");
   }
 
   private static String location(String file, Optional<Mark> mark) {

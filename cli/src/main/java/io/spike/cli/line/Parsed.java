@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param values of each flag, in order; empty for a boolean flag
  * @param argumentsAfterDashes how many of the arguments follow {@code --}
  */
-public record Parsed(Command command, Map<Flag, List<String>> values, List<String> arguments, int argumentsAfterDashes) {
+public record Parsed(Command command, Map<Flag, List<String>> values, List<String> arguments,
+    int argumentsAfterDashes) {
 
   public boolean has(String name) {
     Flag flag = command.flag(name);

@@ -38,7 +38,8 @@ final class Suggestions {
           continue;
         }
         int substitution = word.charAt(i - 1) == name.charAt(j - 1) ? 0 : 1;
-        distance[i][j] = Math.min(distance[i - 1][j - 1] + substitution, 1 + Math.min(distance[i - 1][j], distance[i][j - 1]));
+        distance[i][j] = Math.min(distance[i - 1][j - 1] + substitution,
+            1 + Math.min(distance[i - 1][j], distance[i][j - 1]));
         if (i > 1 && j > 1 && word.charAt(i - 1) == name.charAt(j - 2) && word.charAt(i - 2) == name.charAt(j - 1))
           distance[i][j] = Math.min(distance[i][j], distance[i - 2][j - 2] + 1);
       }

@@ -49,7 +49,8 @@ public final class PolicyFiles {
       for (YamlFile.Mapping mapping : mappings(console, source)) {
         PutPolicyRequest policy = policy(mapping.location(), mapping.fields());
         if (policies.put(policy.name(), policy) != null)
-          throw CommandException.usage(mapping.location() + ": policy '" + policy.name() + "' is defined more than once.");
+          throw CommandException
+              .usage(mapping.location() + ": policy '" + policy.name() + "' is defined more than once.");
       }
     }
     if (policies.isEmpty())

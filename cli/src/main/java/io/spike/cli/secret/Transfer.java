@@ -44,8 +44,10 @@ record Transfer(String source, String destination, ReadMetadataResponse from, Re
     transfer.checkAttributes();
     if (to.currentVersion() == 0 || transfer.changesMetadata())
       return transfer;
-    try (TypedSecret sourceValues = values(client, source, from); TypedSecret destinationValues = values(client, destination, to)) {
-      return new Transfer(source, destination, from, to, withMetadata, sourceValues.json().isEquivalent(destinationValues.json()));
+    try (TypedSecret sourceValues = values(client, source, from);
+        TypedSecret destinationValues = values(client, destination, to)) {
+      return new Transfer(source, destination, from, to, withMetadata,
+          sourceValues.json().isEquivalent(destinationValues.json()));
     }
   }
 

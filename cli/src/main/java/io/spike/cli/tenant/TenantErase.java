@@ -72,7 +72,8 @@ public final class TenantErase extends ClusterVerb {
     console.err().flush();
     StringBuilder line = new StringBuilder();
     try {
-      for (int c = console.in().read(); c >= 0 && c != '\n' && line.length() < MAX_NAME_LENGTH; c = console.in().read()) {
+      for (int c = console.in().read(); c >= 0 && c != '\n'
+          && line.length() < MAX_NAME_LENGTH; c = console.in().read()) {
         line.append((char) c);
       }
     } catch (IOException _) {

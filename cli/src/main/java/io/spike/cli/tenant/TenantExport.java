@@ -50,7 +50,8 @@ public final class TenantExport extends ClusterVerb {
         file.finish();
         console.out().println("Exported tenant " + name + " to " + out + ": " + exported.secrets() + " secrets with "
             + exported.versions() + " versions.");
-        exported.notCarried().forEach(omission -> console.notice("not exported: " + omission.what() + "; " + omission.why()));
+        exported.notCarried()
+            .forEach(omission -> console.notice("not exported: " + omission.what() + "; " + omission.why()));
       } catch (IOException e) {
         throw CommandException.usage(e.getMessage() + ".");
       }

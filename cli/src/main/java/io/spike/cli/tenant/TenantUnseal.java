@@ -38,7 +38,9 @@ public final class TenantUnseal extends ClusterVerb {
         console.out().println("Tenant " + name + " is " + state + ".");
         return ExitCode.OK;
       }
-      Optional<RestoreAnswer> last = console.isStdinTerminal() ? submitFromPrompts(console, tenants, name) : submitFromStdin(console, tenants, name);
+      Optional<RestoreAnswer> last = console.isStdinTerminal()
+          ? submitFromPrompts(console, tenants, name)
+          : submitFromStdin(console, tenants, name);
       if (last.isPresent() && last.get().restored()) {
         console.out().println("Tenant " + name + " is " + tenants.get(name).state() + ".");
       } else {
@@ -50,8 +52,10 @@ public final class TenantUnseal extends ClusterVerb {
   }
 
   /** Prompts for shards until enough are entered or the user has no more. */
-  private static Optional<RestoreAnswer> submitFromPrompts(Console console, Tenants tenants, String name) throws CommandException {
-    RestoreAnswer last = submitShard(console, tenants, name, ShardReader.readOne(console, "Shard of tenant " + name + ": "));
+  private static Optional<RestoreAnswer> submitFromPrompts(Console console, Tenants tenants, String name)
+      throws CommandException {
+    RestoreAnswer last = submitShard(console, tenants, name,
+        ShardReader.readOne(console, "Shard of tenant " + name + ": "));
     while (!last.restored()) {
       Optional<RestoreRequest> next = ShardReader.promptOptional(console,
           "Next shard (" + last.remaining() + " still needed; press Enter to leave the rest to other key holders): ");
@@ -62,7 +66,8 @@ public final class TenantUnseal extends ClusterVerb {
     return Optional.of(last);
   }
 
-  private static Optional<RestoreAnswer> submitFromStdin(Console console, Tenants tenants, String name) throws CommandException {
+  private static Optional<RestoreAnswer> submitFromStdin(Console console, Tenants tenants, String name)
+      throws CommandException {
     RestoreAnswer last = null;
     for (RestoreRequest shard : ShardReader.readAll(console)) {
       if (last != null && last.restored()) {

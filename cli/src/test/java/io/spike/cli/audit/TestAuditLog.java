@@ -122,7 +122,8 @@ public final class TestAuditLog implements AutoCloseable {
   }
 
   private void append(int tenant, Mutation mutation) throws IOException {
-    propose(store.requests().encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(), List.of(mutation)));
+    propose(store.requests().encrypt(tenant, SUPERUSER, "request-" + ++count, clock + SECOND, store.state(),
+        List.of(mutation)));
   }
 
   private void sign() throws IOException {
@@ -221,13 +222,15 @@ public final class TestAuditLog implements AutoCloseable {
     }
     append(pepsi, write("it's --node 'x"));
     append(pepsi,
-        Mutation.of(MountTable.NAME, new MetadataCommand.WriteMetadata(0), MountTable.EMPTY.with("kv/", "kv/").encode()));
+        Mutation.of(MountTable.NAME, new MetadataCommand.WriteMetadata(0),
+            MountTable.EMPTY.with("kv/", "kv/").encode()));
     for (int tenant : List.of(0, pepsi)) {
       append(tenant, new DenialMutation(tenant == 0 ? "tenants/pepsi/db/creds" : "db/creds", "secret put",
           new AuditEvent.AccessDenied("nexus-2", 1, clock, clock)));
     }
     propose(
-        store.requests().encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN), "presented",
+        store.requests().encrypt(pepsi, new Caller(SUPERUSER.spiffeId(), SUPERUSER.policy(), "", PRESENTER, LOGIN),
+            "presented",
             clock + SECOND, store.state(), List.of(write("by-token"))));
     propose(store.accesses().propose(pepsi, SUPERUSER, "nexus-3", START, 1, List.of(record("tenants/pepsi/db/creds"),
         new byte[0], new AccessRecord("spiffe://spike.ist/other", "secret get", "tenants/pepsi/db/none", "role r", "",
@@ -243,11 +246,12 @@ public final class TestAuditLog implements AutoCloseable {
       for (AuditQuery query : queries) {
         List<Found> found = new ArrayList<>();
         String tenant = query.tenant();
-        index.read().scan(new AuditFilter(tenant == null ? null : store.tenants().number(tenant).orElseThrow(), query.actor(),
-            query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
-            query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to(),
-            login -> LoginPattern.selects(query.login(), login)), null, 1000,
-            record -> found.add(new Found(record.position().sequence(), record.position().ordinal())));
+        index.read()
+            .scan(new AuditFilter(tenant == null ? null : store.tenants().number(tenant).orElseThrow(), query.actor(),
+                query.path(), query.prefix(), query.operation(), query.outcome(), query.policy(), query.request(),
+                query.node(), nanos(query.since()), nanos(query.until()), query.from(), query.to(),
+                login -> LoginPattern.selects(query.login(), login)), null, 1000,
+                record -> found.add(new Found(record.position().sequence(), record.position().ordinal())));
         all.add(found);
       }
       return all;
@@ -275,7 +279,8 @@ public final class TestAuditLog implements AutoCloseable {
     List<AuditHistory> pages = new ArrayList<>();
     for (long next = 1; next <= size(); next = pages.getLast().last() + 1) {
       pages.add(
-          new Prover(store).history(store.tenants().number("pepsi").orElseThrow(), checkpoints.getLast(), size(), next, max));
+          new Prover(store).history(store.tenants().number("pepsi").orElseThrow(), checkpoints.getLast(), size(), next,
+              max));
     }
     return pages;
   }

@@ -225,8 +225,9 @@ class VaultImporterTest {
     source.put("auth/jwt/role?list=true", "{'keys':['web']}");
     source.put("auth/jwt/role/web", "{'bound_subject':'spiffe://spike.ist/web','token_policies':['all']}");
     source.put("sys/policies/acl?list=true", "{'keys':['all']}");
-    source.put("sys/policies/acl/all", "{'policy':'path \\\"secret/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }"
-        + " path \\\"team/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }'}");
+    source.put("sys/policies/acl/all",
+        "{'policy':'path \\\"secret/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }"
+            + " path \\\"team/*\\\" { capabilities = [\\\"read\\\", \\\"list\\\"] }'}");
     assertThat(run("secret", "team"))
         .contains("'tenants/acme/*' would also grant access to paths that were not imported from this mount");
     assertThat(written).filteredOn(each -> each.contains("pathPattern':'^")).singleElement().asString()

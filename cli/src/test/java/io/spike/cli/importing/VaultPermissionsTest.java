@@ -17,7 +17,8 @@ class VaultPermissionsTest {
 
   private List<Grant> translate(String... policies) {
     List<VaultRule> rules = Stream.of(policies).flatMap(text -> VaultRule.parse(text).stream()).toList();
-    return new VaultPermissions(rules, rules.stream().filter(rule -> rule.capabilities().contains(VaultRule.DENY)).toList())
+    return new VaultPermissions(rules,
+        rules.stream().filter(rule -> rule.capabilities().contains(VaultRule.DENY)).toList())
         .grantsFor("secret/", true, skipped::add);
   }
 
@@ -47,7 +48,8 @@ class VaultPermissionsTest {
     assertThat(translate("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }"))
         .containsExactly(new Grant("a", false, List.of("put")));
     assertThat(skipped).singleElement().asString().contains("destroy");
-    assertThat(translate("path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"delete\", \"list\"] }"))
+    assertThat(
+        translate("path \"secret/*\" { capabilities = [\"create\", \"read\", \"update\", \"delete\", \"list\"] }"))
         .containsExactly(new Grant("", true, List.of("read", "write", "list")));
   }
 

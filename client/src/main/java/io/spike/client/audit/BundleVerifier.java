@@ -125,7 +125,8 @@ public final class BundleVerifier {
     String time = GoTime.format(Instant.ofEpochSecond(0, entry.time()));
     return descriptor == null
         ? new AuditRecord(time, entry.tenant(), kind, entry.version(), null, null, null, null, null, null)
-        : new AuditRecord(time, entry.tenant(), kind, entry.version(), descriptor.actor(), descriptor.path(), descriptor.policy(),
+        : new AuditRecord(time, entry.tenant(), kind, entry.version(), descriptor.actor(), descriptor.path(),
+            descriptor.policy(),
             descriptor.reason(), descriptor.address(), descriptor.operation());
   }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param request null if the entry has only the blinded id
  * @param time of the last request that it stands for, nanoseconds since 1970
  */
-record SpanRecord(Found position, long tenant, String target, String actor, String operation, String path, boolean inner,
+record SpanRecord(Found position, long tenant, String target, String actor, String operation, String path,
+    boolean inner,
     String policy, String outcome, String node, @Nullable String request, long time, String presenter, String login) {
 
   private static final Pattern IN_TENANT = Pattern.compile("tenants/([a-z0-9][a-z0-9-]{0,62})/");
@@ -64,7 +65,8 @@ record SpanRecord(Found position, long tenant, String target, String actor, Stri
         Fields fields = Fields.read(entry.answers().get(i));
         long last = fields.numbers().getOrDefault(11L, 0L);
         records.add(new SpanRecord(new Found(stored.sequence(), i), stored.tenant(),
-            target(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3), false, fields.text(4),
+            target(stored, fields.text(2), fields.text(3)), fields.text(1), fields.text(2), fields.text(3), false,
+            fields.text(4),
             fields.text(8), node, fields.text(6).isEmpty() ? null : fields.text(6),
             last == 0 ? fields.numbers().getOrDefault(7L, 0L) : last, fields.text(12), fields.text(13)));
       }
@@ -76,8 +78,10 @@ record SpanRecord(Found position, long tenant, String target, String actor, Stri
     ByteBuffer facts = stored.facts().position(4 + 8);
     long last = facts.getLong();
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(),
-        target(stored, descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(), descriptor.path(), true, descriptor.policy(),
-        "denied", stored.kind() == DENIED ? "" : name(facts), descriptor.reason().isEmpty() ? null : descriptor.reason(), last,
+        target(stored, descriptor.operation(), descriptor.path()), descriptor.actor(), descriptor.operation(),
+        descriptor.path(), true, descriptor.policy(),
+        "denied", stored.kind() == DENIED ? "" : name(facts),
+        descriptor.reason().isEmpty() ? null : descriptor.reason(), last,
         descriptor.presenter(), descriptor.login());
   }
 
@@ -89,7 +93,8 @@ record SpanRecord(Found position, long tenant, String target, String actor, Stri
       path = path.equals("secrets") ? "spike/system/secret" : path.substring("secret/".length());
     }
     return new SpanRecord(new Found(stored.sequence(), 0), stored.tenant(), stored.subject() == TENANT ? path : "",
-        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, inner, descriptor.policy(), "", "", null, stored.time(),
+        descriptor.actor(), EntryOperations.of(stored, descriptor.path()), path, inner, descriptor.policy(), "", "",
+        null, stored.time(),
         descriptor.presenter(), descriptor.login());
   }
 

@@ -47,8 +47,10 @@ class RotationUnderLoadIT {
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
         DevSocket serverSocket = api.listen(directory.resolve("s"), Registrations.everyone(TestNet.NEXUS));
         DevSocket clientSocket = api.listen(directory.resolve("c"), Registrations.everyone(TestNet.PILOT));
-        WorkloadSvidSource server = WorkloadSvidSource.open(serverSocket.endpoint(), LIFETIME.multipliedBy(3), _ -> true);
-        WorkloadSvidSource client = WorkloadSvidSource.open(clientSocket.endpoint(), LIFETIME.multipliedBy(3), _ -> true);
+        WorkloadSvidSource server = WorkloadSvidSource.open(serverSocket.endpoint(), LIFETIME.multipliedBy(3),
+            _ -> true);
+        WorkloadSvidSource client = WorkloadSvidSource.open(clientSocket.endpoint(), LIFETIME.multipliedBy(3),
+            _ -> true);
         MtlsServer listening = MtlsServer.start(TestNet.settings(server), new PeerEcho());
         HttpClient http = TestNet.client(client, version)) {
       Load load = new Load(http, listening.port());

@@ -127,7 +127,8 @@ public final class Authorizer {
       case SECRET_NAMES, WATCH -> isOwnTenant || principal.scope().isEmpty();
       default -> principal.scope().isPresent()
           ? isOwnTenant
-          : access.operation().targetsSecretPath() && access.resource().startsWith(TENANTS + principal.restriction() + "/");
+          : access.operation().targetsSecretPath()
+              && access.resource().startsWith(TENANTS + principal.restriction() + "/");
     };
   }
 
@@ -191,7 +192,8 @@ public final class Authorizer {
   }
 
   /** Authorizes by roles and {@code activePolicies} a permission on a secret, or on a path that stands for an operation. */
-  public AuthorizationDecision authorize(Principal principal, String path, Permission permission, PolicyLookup activePolicies) {
+  public AuthorizationDecision authorize(Principal principal, String path, Permission permission,
+      PolicyLookup activePolicies) {
     if (principal.has(Role.SUPERUSER)) {
       return authorizeSuperuser(path);
     }

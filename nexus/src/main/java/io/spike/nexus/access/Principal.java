@@ -39,7 +39,8 @@ public final class Principal {
     SpiffeId id = credential.id();
     @Nullable
     Scope scope = trustRoots.belowScopes(id).map(Scope::of).orElse(null);
-    return new Principal(credential, trustRoots.of(id), scope, scope == null ? tenantInPath(id.path()) : scope.tenant());
+    return new Principal(credential, trustRoots.of(id), scope,
+        scope == null ? tenantInPath(id.path()) : scope.tenant());
   }
 
   /**

@@ -190,7 +190,8 @@ public final class Denials implements Audit.DenialLog, AutoCloseable {
         return false;
       }
       // It can never succeed, and would block later denials.
-      LOG.error("{} denials for {} will be missing from the audit log: {}", aggregate.count(), aggregate.caller().spiffeId(),
+      LOG.error("{} denials for {} will be missing from the audit log: {}", aggregate.count(),
+          aggregate.caller().spiffeId(),
           e.getMessage());
       return true;
     } catch (Exception e) {
@@ -209,7 +210,8 @@ public final class Denials implements Audit.DenialLog, AutoCloseable {
     }
     if (store.unsealing().isUnsealed()) {
       Instant end = clock.instant().plus(CLOSE_TIMEOUT);
-      windows.flush(Clocks.nanos(clock), aggregate -> clock.instant().isBefore(end) && tryWrite(aggregate, CLOSE_TIMEOUT));
+      windows.flush(Clocks.nanos(clock),
+          aggregate -> clock.instant().isBefore(end) && tryWrite(aggregate, CLOSE_TIMEOUT));
     }
     savePending();
   }

@@ -41,7 +41,8 @@ public final class AuthenticatorChain implements Authenticator {
   /** The tenant to which the credential would restrict the caller; empty for none. Validates nothing and never blocks. */
   public String restriction(HttpRequest request) {
     return bearer(request)
-        .map(text -> Tokens.isToken(text) ? tokens.read(text).map(Token::tenant).orElse("") : svids.tenant()).orElse("");
+        .map(text -> Tokens.isToken(text) ? tokens.read(text).map(Token::tenant).orElse("") : svids.tenant())
+        .orElse("");
   }
 
   @Override

@@ -84,7 +84,8 @@ record BackupCatalog(BackupTarget target, String prefix, int keep) {
 
   /** Newest first. Ignores a marker whose backup another node has deleted. */
   private List<String> verified(List<String> all) {
-    return all.stream().filter(name -> all.contains(name + VERIFIED_SUFFIX)).map(name -> new Named(name, position(name)))
+    return all.stream().filter(name -> all.contains(name + VERIFIED_SUFFIX))
+        .map(name -> new Named(name, position(name)))
         .sorted(BY_POSITION.thenComparing(Named::name).reversed()).map(Named::name).toList();
   }
 

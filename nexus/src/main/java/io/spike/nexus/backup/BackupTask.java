@@ -141,7 +141,8 @@ public final class BackupTask implements AutoCloseable {
 
   /** Whether this node takes the backups: the first unsealed follower by name, or the leader if there is none. */
   private boolean isBackupNode() throws Exception {
-    List<PeerReport> unsealed = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
+    List<PeerReport> unsealed = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+        .stream()
         .filter(peer -> peer.reachable() && NodeStatus.decode(peer.status()).seal() == SealState.UNSEALED).toList();
     return unsealed.stream().min(Comparator.comparing((PeerReport peer) -> peer.role() == Role.LEADER)
         .thenComparing(PeerReport::id)).filter(peer -> peer.id().equals(raft.status().self())).isPresent();

@@ -78,7 +78,8 @@ public final class ClusterReport {
 
   private Optional<String> growth(List<PeerReport> peers) {
     Map<String, NodeStatus> status = new TreeMap<>();
-    peers.stream().filter(PeerReport::reachable).forEach(peer -> status.put(peer.id(), NodeStatus.decode(peer.status())));
+    peers.stream().filter(PeerReport::reachable)
+        .forEach(peer -> status.put(peer.id(), NodeStatus.decode(peer.status())));
     return StoreGrowth.of(log, Instant.now()).map(growth -> growth.describe() + firstFullDisk(status));
   }
 

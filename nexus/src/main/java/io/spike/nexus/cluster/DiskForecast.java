@@ -79,8 +79,9 @@ final class DiskForecast {
       return Optional.empty();
     }
     double free = samples.isEmpty() ? 0 : samples.getLast().free / GIB;
-    return Optional.of(String.format(Locale.ROOT, "its disk has %.1f GiB free (%d %%)", free, (int) (100 * freeFraction()))
-        + left.map(time -> ", and " + forecast(time)).orElse(""));
+    return Optional
+        .of(String.format(Locale.ROOT, "its disk has %.1f GiB free (%d %%)", free, (int) (100 * freeFraction()))
+            + left.map(time -> ", and " + forecast(time)).orElse(""));
   }
 
   /** The clause for a time that {@link #timeUntilFull} gave. */

@@ -82,7 +82,8 @@ public final class DiskTask implements AutoCloseable {
   /** Transfers leadership to a node with no warnings. */
   private void transferLeadership() throws Exception {
     String self = raft.status().self();
-    List<PeerReport> healthy = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
+    List<PeerReport> healthy = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+        .stream()
         .filter(peer -> peer.reachable() && !peer.id().equals(self)).filter(peer -> {
           NodeStatus facts = NodeStatus.decode(peer.status());
           return facts.seal() == SealState.UNSEALED && facts.reason().isEmpty();
@@ -90,7 +91,8 @@ public final class DiskTask implements AutoCloseable {
     Optional<PeerReport> candidate = candidates.best(healthy);
     if (candidate.isPresent()) {
       LOG.warn("{} is nearly full; transferring leadership to {}", disk, candidate.get().id());
-      Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT), Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
+      Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT),
+          Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
     }
   }
 

@@ -244,7 +244,8 @@ public final class NodeState {
 
   public NodeStatus status() {
     List<KeeperState> keepers = keepers().stream().map(KeeperReport::state).toList();
-    return new NodeStatus(seal(), self.address().toString(), version, reasonWithWarnings(), keepers, store.unsealing().isUnsealed(),
+    return new NodeStatus(seal(), self.address().toString(), version, reasonWithWarnings(), keepers,
+        store.unsealing().isUnsealed(),
         FeatureLevel.NEWEST, zone, components.free.getAsLong(), secondsUntilFull.getAsLong());
   }
 

@@ -75,7 +75,8 @@ public final class ZoneTask implements AutoCloseable {
       Optional<PeerReport> candidate = candidate(peers);
       if (candidate.isPresent()) {
         LOG.info("transferring leadership to {} in preferred zone {}", candidate.get().id(), zones.leading());
-        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT), Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
+        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT),
+            Instant.now().plus(TRANSFER_TIMEOUT).plus(PEER_TIMEOUT));
       }
     }
   }

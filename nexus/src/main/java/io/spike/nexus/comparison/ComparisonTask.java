@@ -95,7 +95,8 @@ public final class ComparisonTask implements AutoCloseable {
     if (request.isEmpty()) {
       return;
     }
-    for (byte[] response : Await.on(raft.broadcast(request.get().encode(), PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
+    for (byte[] response : Await.on(raft.broadcast(request.get().encode(), PEER_TIMEOUT),
+        Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))) {
       comparisons.handleResponse(request.get(), response);
     }
   }

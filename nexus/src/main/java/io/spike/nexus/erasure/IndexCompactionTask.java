@@ -16,8 +16,10 @@ public final class IndexCompactionTask implements AutoCloseable {
 
   /** Compacts at most once an {@code interval}. */
   public IndexCompactionTask(AuditIndex index, Duration interval) {
-    this.running = PeriodicTask.every("index-compaction", interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval,
-        index::dropRemoved).asHeavy().start();
+    this.running = PeriodicTask
+        .every("index-compaction", interval.compareTo(MIN_INTERVAL) < 0 ? MIN_INTERVAL : interval,
+            index::dropRemoved)
+        .asHeavy().start();
   }
 
   @Override

@@ -123,7 +123,8 @@ public final class RetentionTask implements AutoCloseable {
   }
 
   private void remove(Category group, List<Long> entries) throws Exception {
-    Outcome outcome = writer.control(() -> store.expired().propose(group, entries, self), Instant.now().plus(WRITE_TIMEOUT));
+    Outcome outcome = writer.control(() -> store.expired().propose(group, entries, self),
+        Instant.now().plus(WRITE_TIMEOUT));
     if (outcome instanceof Outcome.Refused refused && !(refused.refusal() instanceof Refusal.NothingNew)) {
       throw new IOException(
           "cannot remove expired audit records of tenant " + group.tenant() + ": " + refused.refusal());

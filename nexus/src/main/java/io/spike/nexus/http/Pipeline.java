@@ -52,7 +52,8 @@ final class Pipeline {
   }
 
   /** Never throws, unless an {@link Error} prevents any response. */
-  <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline, RequestContext context) {
+  <Q> HttpResponse run(Api api, Match<Q> match, HttpRequest in, RequestId id, Instant deadline,
+      RequestContext context) {
     return RequestScope.run(() -> dispatch(api, match, in, id, deadline, context));
   }
 
@@ -86,7 +87,8 @@ final class Pipeline {
   }
 
   /** A response that cannot be audited is not sent. */
-  private HttpResponse recorded(Api api, Route<?> route, RequestContext context, HttpResponse response, Instant deadline) {
+  private HttpResponse recorded(Api api, Route<?> route, RequestContext context, HttpResponse response,
+      Instant deadline) {
     // A streamed request may have run long, so it gets a new deadline.
     Optional<AccessEvent> record = context.accessEvent(response, route.streamed() ? Call.deadlineFromNow() : deadline);
     if (record.isEmpty()) {

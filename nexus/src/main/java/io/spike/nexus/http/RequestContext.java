@@ -82,7 +82,8 @@ final class RequestContext {
   boolean needsAccessRecord() {
     return call == null
         ? operation != null && operation.isRecorded()
-        : !call.audit().isRecordedByEntry() && (operation != null && operation.isRecorded() || call.audit().hasDecryptedNames());
+        : !call.audit().isRecordedByEntry()
+            && (operation != null && operation.isRecorded() || call.audit().hasDecryptedNames());
   }
 
   /** The rule that allowed the response. For operations open to anyone, the service supplies it. */
@@ -99,7 +100,8 @@ final class RequestContext {
                 new Caller(caller.spiffeId(), rule(), caller.address(), caller.presenter(), caller.login()), subject,
                 id.value(), startTime,
                 response.status() < FIRST_ERROR ? "" : code(response),
-                call == null || response.status() >= FIRST_ERROR ? 0 : call.audit().versionRead(), call == null ? "" : call.audit().resultTenant(),
+                call == null || response.status() >= FIRST_ERROR ? 0 : call.audit().versionRead(),
+                call == null ? "" : call.audit().resultTenant(),
                 deadline));
   }
 
@@ -112,7 +114,8 @@ final class RequestContext {
     boolean failed = response.status() >= FIRST_ERROR;
     String action = operation != null ? operation.word() : response.status() == BAD_REQUEST ? FALLBACK : BLOCKED;
     LogPosition position = response.position();
-    return new AuditLine(node, id.value(), startTime, Duration.ofNanos(System.nanoTime() - startNanos), user(in), in.address(),
+    return new AuditLine(node, id.value(), startTime, Duration.ofNanos(System.nanoTime() - startNanos), user(in),
+        in.address(),
         action, target, subject, access == null ? "" : access.tenant(), response.status(), failed ? "" : rule(),
         failed ? error(response) : "",
         position == null ? "" : position.toString(), presenter, access == null ? "" : access.principal().login());

@@ -64,7 +64,8 @@ public final class Router extends Handler.Abstract.NonBlocking {
         auditStream);
   }
 
-  private Router(List<Api> apis, Pipeline pipeline, Admission admission, NodeState node, Consumer<AuditLine> auditStream) {
+  private Router(List<Api> apis, Pipeline pipeline, Admission admission, NodeState node,
+      Consumer<AuditLine> auditStream) {
     this.apis = List.copyOf(apis);
     this.pipeline = pipeline;
     this.admission = admission;

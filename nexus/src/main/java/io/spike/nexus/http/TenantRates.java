@@ -34,7 +34,8 @@ final class TenantRates {
     });
     if (!taken[0]) {
       throw Failure.of(ErrorCode.TENANT_RATE_REACHED,
-          "rate limit exceeded: this tenant is limited to " + maxRate + " requests per second on each node; retry later");
+          "rate limit exceeded: this tenant is limited to " + maxRate
+              + " requests per second on each node; retry later");
     }
   }
 }

@@ -148,7 +148,9 @@ public final class AuditTrail {
     return run(call, (indexReader, view) -> {
       AuditFilter filter = filter(visibleTenant(call, query.tenant()), query);
       requireKnownNode(query.node(), indexReader);
-      return query.groupBy().isEmpty() ? page(indexReader, filter, query, view.state()) : count(indexReader, filter, query);
+      return query.groupBy().isEmpty()
+          ? page(indexReader, filter, query, view.state())
+          : count(indexReader, filter, query);
     });
   }
 
@@ -257,7 +259,8 @@ public final class AuditTrail {
     return new AuditRecord(new Position(store.state().position().clusterEpoch(), record.position().sequence()),
         record.position().ordinal(), Clocks.instant(access.time()), Clocks.instant(access.last()), access.count(),
         tenant(record), access.actor(), access.operation(), access.path(), access.version(),
-        access.policy(), access.outcome(), record.node(), access.request(), access.address(), access.presenter(), access.login());
+        access.policy(), access.outcome(), record.node(), access.request(), access.address(), access.presenter(),
+        access.login());
   }
 
   private String tenant(IndexedRecord record) {

@@ -105,7 +105,8 @@ final class Coverage {
     boolean ofSecrets = AuditFilter.matchesOperation("secret", filter.operation());
     return filter.path().isEmpty()
         ? ofSecrets && !"tenants/".startsWith(start) && !start.startsWith("tenants/")
-        : ofSecrets || (filter.operation().isEmpty() && start.contains("/") && store.secrets().find(SYSTEM, start).isPresent());
+        : ofSecrets
+            || (filter.operation().isEmpty() && start.contains("/") && store.secrets().find(SYSTEM, start).isPresent());
   }
 
   private boolean existedDuring(Tenant tenant, AuditFilter filter) {
@@ -125,7 +126,8 @@ final class Coverage {
           "tenant " + name + " is sealed, so its records are omitted; run 'spike tenant unseal " + name
               + "' to include them");
       case ERASED -> new AuditGap(AuditGap.TENANT_ERASED, name, "tenant " + name + " was erased at "
-          + Clocks.instant(logTime(tenant.lifecycle().erased())) + " with all its records; only later times are complete");
+          + Clocks.instant(logTime(tenant.lifecycle().erased()))
+          + " with all its records; only later times are complete");
       case ACTIVE, SUSPENDED -> new AuditGap(AuditGap.TENANT_UNAVAILABLE, name, "tenant " + name
           + " is omitted: this node does not have its keys or has not indexed it yet; retry, or unseal the tenant");
     };
@@ -152,7 +154,8 @@ final class Coverage {
    *
    * @param lostJournals receives the gaps that name no tenant, newest first
    */
-  private static Map<Integer, IndexedRecord> missing(AuditFilter filter, IndexReader indexReader, List<IndexedRecord> lostJournals) {
+  private static Map<Integer, IndexedRecord> missing(AuditFilter filter, IndexReader indexReader,
+      List<IndexedRecord> lostJournals) {
     Map<Integer, IndexedRecord> newest = new HashMap<>();
     indexReader.gaps(filter.since(), gap -> {
       if (gap.position().sequence() < filter.from()) {

@@ -150,7 +150,8 @@ public final class Differences {
       Difference known = found.get(item);
       if (known == null) {
         known = new Difference(item.subject, item.name, item.tenant,
-            stateAt(subject, entry.header().tenant(), path, first), stateAt(subject, entry.header().tenant(), path, last),
+            stateAt(subject, entry.header().tenant(), path, first),
+            stateAt(subject, entry.header().tenant(), path, last),
             List.of(), List.of(), 0, logEntry.position(), logEntry.time());
       }
       boolean hasState = subject == Subject.SECRET || subject == Subject.POLICY;

@@ -77,7 +77,8 @@ final class EntryDescriber {
     Header header = entry.header();
     return new LogEntry(new Position(header.clusterEpoch(), header.sequence()), Clocks.instant(header.logTime()),
         Clocks.instant(header.stamp()), Integer.toUnsignedLong(header.tenant()),
-        store.unsealing().isUnsealed() ? store.tenants().name(header.tenant()).orElse(null) : null, header.kind().label(),
+        store.unsealing().isUnsealed() ? store.tenants().name(header.tenant()).orElse(null) : null,
+        header.kind().label(),
         header.version(), header.generation(),
         header.previous(), header.ordinal(), header.count(), stored.length,
         HexFormat.of().formatHex(TreeHash.leaf(stored)), facts(entry.event()), hex(header.stream()),
@@ -98,8 +99,10 @@ final class EntryDescriber {
       return null;
     }
     try {
-      return store.history().descriptor(sequence).map(d -> new LogEntry.Descriptor(d.actor(), d.path(), d.policy(), d.reason(),
-          d.clientAddress(), d.operation(), d.presenter(), d.login())).orElse(null);
+      return store.history().descriptor(sequence)
+          .map(d -> new LogEntry.Descriptor(d.actor(), d.path(), d.policy(), d.reason(),
+              d.clientAddress(), d.operation(), d.presenter(), d.login()))
+          .orElse(null);
     } catch (SealedException _) {
       return null;
     } catch (IllegalStateException e) {
@@ -244,9 +247,11 @@ final class EntryDescriber {
       case AuditEvent.AccessRecorded e ->
         "access records " + e.first() + " to " + e.last() + " of " + e.node() + ", started "
             + Clocks.instant(e.start());
-      case AuditEvent.RetentionChanged e -> "access records " + days(e.accessDays()) + ", denials " + days(e.denialDays());
+      case AuditEvent.RetentionChanged e ->
+        "access records " + days(e.accessDays()) + ", denials " + days(e.denialDays());
       case AuditEvent.RecordsRemoved e ->
-        e.records().name().toLowerCase(Locale.ROOT) + " of " + e.entries().size() + " entries, " + e.entries().getFirst()
+        e.records().name().toLowerCase(Locale.ROOT) + " of " + e.entries().size() + " entries, "
+            + e.entries().getFirst()
             + " to " + e.entries().getLast();
     };
   }

@@ -42,8 +42,10 @@ final class Exports {
 
   /** Each version of a secret that one of these actors exported. */
   Collection<SummedUse> of(String path, Predicate<String> actors) {
-    return TenantPath.find(path).map(secretPath -> exported(secretPath, byTenant.computeIfAbsent(secretPath.tenant(), this::exports)
-        .stream().filter(export -> actors.test(export.access().actor())).toList())).orElse(List.of());
+    return TenantPath.find(path)
+        .map(secretPath -> exported(secretPath, byTenant.computeIfAbsent(secretPath.tenant(), this::exports)
+            .stream().filter(export -> actors.test(export.access().actor())).toList()))
+        .orElse(List.of());
   }
 
   /** Newest first. */

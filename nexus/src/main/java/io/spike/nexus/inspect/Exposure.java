@@ -53,8 +53,10 @@ final class Exposure {
 
   /** The current state of each of the {@code known} versions of the secret at a SPIKE path. */
   Map<Long, Found> of(String path, Set<Long> known) {
-    Optional<Secret> secret = TenantPath.find(path).flatMap(secretPath -> store.tenants().number(secretPath.tenant()).filter(store.keys()::isOpen)
-        .flatMap(tenant -> store.secrets().find(tenant, secretPath.path()))).filter(Secret::isLive);
+    Optional<Secret> secret = TenantPath.find(path)
+        .flatMap(secretPath -> store.tenants().number(secretPath.tenant()).filter(store.keys()::isOpen)
+            .flatMap(tenant -> store.secrets().find(tenant, secretPath.path())))
+        .filter(Secret::isLive);
     Map<Long, Found> found = new HashMap<>();
     known.forEach(version -> found.put(version, GONE));
     if (secret.isPresent() && !known.isEmpty()) {

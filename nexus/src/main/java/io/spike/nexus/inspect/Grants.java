@@ -61,7 +61,8 @@ public final class Grants {
   /** The system tenant's policies are checked first, except in a tenant that is closed to operators. */
   private boolean applied(ActivePolicy system, int tenant, IndexedRecord record) {
     long sequence = record.position().sequence();
-    return store.history().asOf(sequence).policy(SYSTEM, system.name()).filter(then -> then.version() == system.version())
+    return store.history().asOf(sequence).policy(SYSTEM, system.name())
+        .filter(then -> then.version() == system.version())
         .isPresent()
         && Optional.ofNullable(store.state().tenants().get(tenant)).filter(head -> SettingPast
             .of(head, TenantSetting.CLOSED_TO_OPERATOR, sequence, store.log()::requireEntry).value() != 0).isEmpty();
@@ -83,7 +84,8 @@ public final class Grants {
     return (permission.isPresent() && !access.operation().equals(Operation.SECRET_LIST.word()))
         ? singlePolicy.allowing(access.actor(), authorizedPath(access), permission.get()).isPresent()
         : Stream.of(Permission.LIST, Permission.READ).anyMatch(
-            each -> singlePolicy.allowsWithin(access.actor(), access.path().substring(0, access.path().lastIndexOf('/') + 1), each));
+            each -> singlePolicy.allowsWithin(access.actor(),
+                access.path().substring(0, access.path().lastIndexOf('/') + 1), each));
   }
 
   /** Operations on policies record the policy's name, and are all authorized by one reserved path. */

@@ -27,7 +27,8 @@ public final class QueryRules {
       Stream.of(AuditFilter.DONE, AuditFilter.FAILED, IndexedRecord.DENIED, IndexedRecord.MISSING, IndexedRecord.LOST),
       Stream.of(ErrorCode.values()).map(ErrorCode::wire)).toList();
   private static final List<String> OPERATIONS = Stream.of(Stream.of(Operation.values()).map(Operation::word),
-      OperationNames.all().stream(), Stream.of(IndexedRecord.GAP, IndexedRecord.OVERFLOW)).flatMap(words -> words).distinct()
+      OperationNames.all().stream(), Stream.of(IndexedRecord.GAP, IndexedRecord.OVERFLOW)).flatMap(words -> words)
+      .distinct()
       .sorted().toList();
 
   private QueryRules() {}

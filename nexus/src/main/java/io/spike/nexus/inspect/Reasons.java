@@ -54,7 +54,8 @@ public final class Reasons {
   public Result<WhyAnswer> why(Call call, String reference) throws Exception {
     return trail.run(call, (indexReader, _) -> {
       List<IndexedRecord> denials = new ArrayList<>();
-      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "", reference,
+      AuditFilter filter = new AuditFilter(trail.visibleTenant(call, null), "", "", "", "", IndexedRecord.DENIED, "",
+          reference,
           "", 0, 0, 0, 0);
       indexReader.scan(filter, null, MAX_SCANNED, denials::add);
       List<AuditGap> gaps = denials.isEmpty() ? trail.gaps(filter, indexReader) : List.of();
@@ -90,14 +91,16 @@ public final class Reasons {
           && (!access.policy().equals(WorkloadBinding.DENIAL)
               || WorkloadBinding.admits(caller, bindings.of(access.path(), Permission.READ)));
     }
-    return new WhyAnswer(position(sequence), Clocks.instant(access.last()), access.actor(), access.operation(), access.path(),
+    return new WhyAnswer(position(sequence), Clocks.instant(access.last()), access.actor(), access.operation(),
+        access.path(),
         access.policy(), access.count(), near, lost, allowedNow, null, closed.stream().toList(), access.login());
   }
 
   private boolean maySee(Call call, long sequence) {
     Optional<String> tenant = call.principal().scope().map(Scope::tenant);
     return tenant.isEmpty()
-        || store.tenants().number(tenant.get()).equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
+        || store.tenants().number(tenant.get())
+            .equals(Optional.of(store.log().requireEntry(sequence).header().tenant()));
   }
 
   private WhyAnswer.Near near(Explanation.NearMiss near) {

@@ -122,7 +122,8 @@ public final class SecretUses {
     }
 
     SecretUsesAnswer used() throws Failure {
-      AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "", "",
+      AuditFilter filter = new AuditFilter(tenant, request.actor(), request.path(), "", "", AuditFilter.DONE, "", "",
+          "",
           since, until, 0, 0);
       IndexReader.Uses uses = indexReader.uses(filter, trail.decodeCursor(request.after()), MAX_COUNTED);
       Collection<SummedUse> exported = request.path().isEmpty() || !request.after().isEmpty()
@@ -149,8 +150,9 @@ public final class SecretUses {
         }
         String path = next.get();
         Predicate<String> revoked = actor -> !mayRead(actor, path);
-        Stream<SummedUse> direct = indexReader.usesOf(path).stream().filter(use -> use.newest().position().time() >= since
-            && (until == 0 || use.first() < until) && revoked.test(use.identity()));
+        Stream<SummedUse> direct = indexReader.usesOf(path).stream()
+            .filter(use -> use.newest().position().time() >= since
+                && (until == 0 || use.first() < until) && revoked.test(use.identity()));
         ofPath(path, Stream.concat(direct, exports.of(path, revoked).stream()).toList()).stream()
             .filter(use -> use.state() == State.CURRENT).forEach(uses::add);
         last = path;
@@ -208,7 +210,8 @@ public final class SecretUses {
   }
 
   private boolean mayRead(String actor, String path) {
-    return allowed(authorizer, actor, path, Permission.READ, store.policies()::allowing, bindings.of(path, Permission.READ))
+    return allowed(authorizer, actor, path, Permission.READ, store.policies()::allowing,
+        bindings.of(path, Permission.READ))
         .isPresent();
   }
 

@@ -90,7 +90,8 @@ public final class Simulation {
     }
     PolicySet then = set;
     return (caller, path, permission) -> {
-      int tenant = TenantPath.find(path).flatMap(secretPath -> store.tenants().number(secretPath.tenant())).orElse(SYSTEM);
+      int tenant = TenantPath.find(path).flatMap(secretPath -> store.tenants().number(secretPath.tenant()))
+          .orElse(SYSTEM);
       Optional<ActivePolicy> system = isClosed(tenant)
           ? Optional.empty()
           : (own == SYSTEM ? then : store.policies().of(SYSTEM)).allowing(caller, path, permission);
@@ -127,7 +128,8 @@ public final class Simulation {
         accesses += access.count();
         Instant last = Clocks.instant(access.last());
         // Records come newest first, so the first one seen has the latest time.
-        seen.merge(new AccessKey(access.actor(), access.operation(), access.path()), effect(record, permission.get(), last),
+        seen.merge(new AccessKey(access.actor(), access.operation(), access.path()),
+            effect(record, permission.get(), last),
             (known, _) -> known.map(effect -> new Effect(effect.gains(), effect.actor(), effect.operation(),
                 effect.path(), effect.rule(), effect.count() + access.count(), effect.last())));
       }
@@ -151,7 +153,8 @@ public final class Simulation {
       }
       boolean gains = later instanceof AuthorizationDecision.Allowed;
       String rule = (gains ? later : now) instanceof AuthorizationDecision.Allowed(String by) ? by : "";
-      return Optional.of(new Effect(gains, access.actor(), access.operation(), access.path(), rule, access.count(), last));
+      return Optional
+          .of(new Effect(gains, access.actor(), access.operation(), access.path(), rule, access.count(), last));
     }
 
     List<Effect> effects() {

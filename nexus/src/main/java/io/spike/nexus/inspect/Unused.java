@@ -45,7 +45,8 @@ public final class Unused {
       for (int scanned = 0; scanned < MAX_SECRETS; scanned++) {
         Optional<String> path = view.firstPath(root, last.isEmpty() ? root : last + "\0");
         if (path.isEmpty()) {
-          return new UnusedAnswer(secrets, policies(confined, indexReader, view, since), "", null, trail.gaps(uses, indexReader));
+          return new UnusedAnswer(secrets, policies(confined, indexReader, view, since), "", null,
+              trail.gaps(uses, indexReader));
         }
         last = path.get();
         secret(indexReader, view, last, since).ifPresent(secrets::add);
@@ -64,7 +65,8 @@ public final class Unused {
         .map(head -> new UnusedAnswer.Unused(path, Clocks.instant(head.updated()), instant(read)));
   }
 
-  private List<UnusedAnswer.Unused> policies(@Nullable Integer confined, IndexReader indexReader, ReadView view, long since) {
+  private List<UnusedAnswer.Unused> policies(@Nullable Integer confined, IndexReader indexReader, ReadView view,
+      long since) {
     List<UnusedAnswer.Unused> unused = new ArrayList<>();
     for (int tenant : confined == null ? new TreeSet<>(store.state().tenants().keySet()) : List.of(confined)) {
       String owner = store.tenants().name(tenant).filter(name -> !name.isEmpty()).map(name -> name + "/").orElse("");

@@ -107,7 +107,8 @@ public record IssuerRules(Roles trustRoots, Duration maxTtl, Duration maxRenewal
   static void requireOwnerBound(@Nullable Issuer old, Issuer requested) throws Failure {
     for (IssuerRole role : requested.roles()) {
       Optional<PublicService> service = PublicService.admittingOutsiders(requested, role);
-      if (service.isPresent() && (old == null || old.roles().stream().noneMatch(previous -> previous.id() == role.id()))) {
+      if (service.isPresent()
+          && (old == null || old.roles().stream().noneMatch(previous -> previous.id() == role.id()))) {
         throw Failure.badRequest("role '" + role.name() + "': " + service.get().advice());
       }
     }

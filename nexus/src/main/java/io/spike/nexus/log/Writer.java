@@ -91,7 +91,8 @@ public final class Writer {
    * @throws TimeoutException if the deadline passed; the outcome is unknown
    * @throws io.spike.store.crypto.SealedException if this node is sealed
    */
-  public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline, WriteAuthorizer authorizer)
+  public Outcome.Accepted write(String requestId, List<Mutation> mutations, Instant deadline,
+      WriteAuthorizer authorizer)
       throws Exception {
     long validUntil = validUntil(store.state().logTime(), Clocks.nanos(clock));
     awaitLevel(mutations.stream().mapToInt(mutation -> mutation.command().since()).max().orElse(FeatureLevel.FIRST),
@@ -102,7 +103,8 @@ public final class Writer {
       long bound = validUntil;
       Outcome outcome = mutations.getFirst() instanceof TenantMutation.CreateTenant
           ? numbers.next(number -> submission.apply(
-              store.requests().encrypt(authorized.tenant, authorized.caller, requestId, bound, view, number, mutations), deadline))
+              store.requests().encrypt(authorized.tenant, authorized.caller, requestId, bound, view, number, mutations),
+              deadline))
           : submit(authorized.tenant, mutations,
               store.requests().encrypt(authorized.tenant, authorized.caller, requestId, bound, view, mutations),
               deadline);
@@ -221,7 +223,8 @@ public final class Writer {
         yield validUntil;
       }
       case Refusal.Expired _,Refusal.TooEarly _ -> refused.logTime() + VALID;
-      default -> throw new RefusedException(refused.refusal(), refused.sequence(), limitedScope(tenant, refused.refusal()));
+      default ->
+        throw new RefusedException(refused.refusal(), refused.sequence(), limitedScope(tenant, refused.refusal()));
     };
   }
 

@@ -101,12 +101,14 @@ public final class TenantExport {
     Optional<Cursor> next = builder.fill();
     TenantDescription description = cursor.number == 0 ? store.tenants().describe(record) : TenantDescription.NONE;
     byte[] metadata = cursor.number == 0 ? metadata(number, MetadataFields.ALL) : new byte[0];
-    try (TenantChunk chunk = new TenantChunk(origin, cursor.number, next.isEmpty(), description, metadata, builder.secrets,
+    try (TenantChunk chunk = new TenantChunk(origin, cursor.number, next.isEmpty(), description, metadata,
+        builder.secrets,
         builder.policies, next.isEmpty() ? carried(record) : TenantSettings.NONE,
         next.isEmpty() ? ScopeLimits.limited(store.scopes().of(number)) : Collections.emptySortedMap(),
         builder.history, next.isEmpty() ? controls(record) : MovedControls.NONE)) {
-      return new Result<>(new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
-          builder.secretCount, builder.versions, next.isEmpty() ? omissions(record, view) : List.of()),
+      return new Result<>(
+          new Chunk(store.tenantChunks().encrypt(chunk, recipient), next.map(Cursor::toString).orElse(""),
+              builder.secretCount, builder.versions, next.isEmpty() ? omissions(record, view) : List.of()),
           view.position());
     }
   }

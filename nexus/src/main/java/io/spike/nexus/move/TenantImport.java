@@ -136,7 +136,8 @@ public final class TenantImport {
       ChunkImport chunkImport = new ChunkImport(call, chunk, dryRun);
       chunkImport.run();
       return new Result<>(new Imported(chunk.origin(), chunk.number(), chunk.last(), chunkImport.versionCount.count(),
-          chunkImport.policyCount.count(), chunkImport.losses, chunkImport.warnings, chunk.history()), chunkImport.position());
+          chunkImport.policyCount.count(), chunkImport.losses, chunkImport.warnings, chunk.history()),
+          chunkImport.position());
     }
   }
 
@@ -284,7 +285,8 @@ public final class TenantImport {
         return tenant.isEmpty() || !versions.isImported(tenant.get(), imported);
       }
       try {
-        Result<Boolean> result = versions.importVersion(call, step(full + "/" + version.number()), tenant.get(), imported);
+        Result<Boolean> result = versions.importVersion(call, step(full + "/" + version.number()), tenant.get(),
+            imported);
         reached = result.position();
         return result.value();
       } catch (RefusedException e) {
@@ -387,8 +389,9 @@ public final class TenantImport {
         return;
       }
       if (local.last() != 0) {
-        losses.add(conflict("audit retention in days (access records/denials)", local.accessDays() + "/" + local.denialDays(),
-            exported.accessDays() + "/" + exported.denialDays()));
+        losses.add(
+            conflict("audit retention in days (access records/denials)", local.accessDays() + "/" + local.denialDays(),
+                exported.accessDays() + "/" + exported.denialDays()));
       } else if (wouldExpireRecords(record, exported)) {
         losses.add(
             new Loss("audit retention",

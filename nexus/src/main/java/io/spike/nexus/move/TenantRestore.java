@@ -89,7 +89,8 @@ public final class TenantRestore {
     reader.confirm(call.deadline());
     LogState view = store.state();
     call.permissions().authorize(view);
-    int tenant = store.tenants().number(TenantPath.parse(samplePath(request.path)).tenant()).orElseThrow(Tenants::unknown);
+    int tenant = store.tenants().number(TenantPath.parse(samplePath(request.path)).tenant())
+        .orElseThrow(Tenants::unknown);
     Tenant record = view.tenants().get(tenant);
     if (record != null) {
       TenantClosedException.requireKeys(record.state());
@@ -171,7 +172,8 @@ public final class TenantRestore {
       Optional<byte[]> value = store.secrets().value(targetVersion.get());
       try {
         if (value.isEmpty()) {
-          return Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.LOST, 0, removalReason(head, targetVersion.get())));
+          return Optional.of(new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.LOST, 0,
+              removalReason(head, targetVersion.get())));
         }
         if (hasValue(currentVersion, value.get())) {
           return Optional.empty();
@@ -203,7 +205,8 @@ public final class TenantRestore {
       }
     }
 
-    private Change apply(String fullPath, Secret head, Optional<Secret.Version> currentVersion, Optional<Secret.Version> targetVersion,
+    private Change apply(String fullPath, Secret head, Optional<Secret.Version> currentVersion,
+        Optional<Secret.Version> targetVersion,
         Mutation mutation)
         throws Exception {
       Becomes action = targetVersion.isEmpty() ? Becomes.DELETE : Becomes.WRITE;
@@ -225,8 +228,10 @@ public final class TenantRestore {
       }
     }
 
-    private static Change conflict(String fullPath, Optional<Secret.Version> currentVersion, Optional<Secret.Version> targetVersion) {
-      return new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0, "it was modified concurrently");
+    private static Change conflict(String fullPath, Optional<Secret.Version> currentVersion,
+        Optional<Secret.Version> targetVersion) {
+      return new Change(fullPath, number(currentVersion), number(targetVersion), Becomes.CONFLICT, 0,
+          "it was modified concurrently");
     }
 
     private static long number(Optional<Secret.Version> version) {

@@ -64,7 +64,8 @@ public final class PolicyChecks {
       Principal principal = authorizer.principal(caller);
       AuthorizationDecision decision = authorizer.authorize(principal, path, permission,
           (_, _, _) -> explanation.allowing());
-      return new Explained(WorkloadBinding.narrow(decision, principal, bindings.of(view, path, permission)), explanation);
+      return new Explained(WorkloadBinding.narrow(decision, principal, bindings.of(view, path, permission)),
+          explanation);
     });
   }
 

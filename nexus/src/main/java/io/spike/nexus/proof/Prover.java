@@ -192,8 +192,10 @@ public final class Prover {
       next++;
     }
     return new AuditHistory(AuditHistory.FORMAT, LogKey.id(Checkpoint.origin(cluster), cluster.logPublicKey()),
-        checkpoint, Integer.toUnsignedLong(tenant), first, next - 1, store.log().tree().multiProof(leaves, size), entries,
-        store.tenantChunks().signHistory(size, tenant, first, next - 1, leaves.stream().map(leaf -> leaf + 1).toList()));
+        checkpoint, Integer.toUnsignedLong(tenant), first, next - 1, store.log().tree().multiProof(leaves, size),
+        entries,
+        store.tenantChunks().signHistory(size, tenant, first, next - 1,
+            leaves.stream().map(leaf -> leaf + 1).toList()));
   }
 
   private static long size(AuditSpan.Entry entry) {
@@ -211,11 +213,15 @@ public final class Prover {
       return new AuditSpan.Entry(stored(at), List.of(), new byte[0], List.of());
     }
     List<OpenedPart> parts = new ArrayList<>();
-    store.history().descriptor(at).ifPresent(d -> parts.add(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content())));
+    store.history().descriptor(at)
+        .ifPresent(d -> parts.add(new OpenedPart(PayloadType.DESCRIPTOR.code(), d.salt(), d.content())));
     if (withText && entry.header().kind() == EntryKind.POLICY_WRITTEN) {
-      store.history().policyText(at).ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.content())));
+      store.history().policyText(at)
+          .ifPresent(text -> parts.add(new OpenedPart(PayloadType.VALUE.code(), text.salt(), text.content())));
     }
-    Optional<AccessFrame> frame = store.log().hasPayload(at, PayloadType.VALUE) ? store.accesses().frame(entry) : Optional.empty();
+    Optional<AccessFrame> frame = store.log().hasPayload(at, PayloadType.VALUE)
+        ? store.accesses().frame(entry)
+        : Optional.empty();
     return new AuditSpan.Entry(stored(at), parts, frame.map(AccessFrame::seed).orElse(new byte[0]),
         frame.map(AccessFrame::records).orElse(List.of()));
   }

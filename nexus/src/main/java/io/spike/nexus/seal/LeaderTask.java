@@ -194,7 +194,8 @@ public final class LeaderTask implements AutoCloseable {
 
   private void transferLeadership(RaftStatus status) throws InterruptedException {
     try {
-      Optional<PeerReport> candidate = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+      Optional<PeerReport> candidate = Await
+          .on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
           .stream()
           .filter(peer -> peer.reachable() && !peer.id().equals(status.self()))
           // Not "unsealed": no node is until a leader with the key has distributed the shards.
@@ -202,7 +203,8 @@ public final class LeaderTask implements AutoCloseable {
           .max(Comparator.comparingLong(PeerReport::applied));
       if (candidate.isPresent()) {
         LOG.info("this leader is sealed; transferring leadership to {}", candidate.get().id());
-        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT), Instant.now().plus(TRANSFER_TIMEOUT).plus(TICK));
+        Await.on(raft.transferLeadership(candidate.get().id(), TRANSFER_TIMEOUT),
+            Instant.now().plus(TRANSFER_TIMEOUT).plus(TICK));
       }
     } catch (InterruptedException e) {
       throw e;

@@ -51,7 +51,8 @@ final class RestoreShardCount {
 
   private SealTask.ShardsHeld publish(String peer, SealTask.ShardsHeld now) throws InterruptedException {
     try {
-      byte[] before = Await.on(raft.runTask(peer, now.encode(), PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
+      byte[] before = Await.on(raft.runTask(peer, now.encode(), PEER_TIMEOUT),
+          Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT));
       return SealTask.decode(before) instanceof SealTask.ShardsHeld known ? known : NONE;
     } catch (InterruptedException e) {
       throw e;

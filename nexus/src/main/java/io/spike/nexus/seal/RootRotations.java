@@ -101,7 +101,8 @@ public final class RootRotations {
       return false;
     }
     try {
-      start(cluster, threshold, keepers.size(), self, false, UUID.randomUUID().toString(), Instant.now().plus(STEP_TIMEOUT));
+      start(cluster, threshold, keepers.size(), self, false, UUID.randomUUID().toString(),
+          Instant.now().plus(STEP_TIMEOUT));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
@@ -170,7 +171,8 @@ public final class RootRotations {
       if (rotation == null) {
         startWhenDue();
       } else if (rotation.remaining() > 0) {
-        writer.control(() -> store.rootRotation().proposeRewrap(self, ROWS).orElseThrow(), Instant.now().plus(STEP_TIMEOUT));
+        writer.control(() -> store.rootRotation().proposeRewrap(self, ROWS).orElseThrow(),
+            Instant.now().plus(STEP_TIMEOUT));
       } else if (rotation.dropsOldRecovery() || cluster.recoverable() == cluster.rootEpoch()) {
         Outcome outcome = writer.control(
             () -> store.rootRotation().proposeClose(self, false, UUID.randomUUID().toString()),

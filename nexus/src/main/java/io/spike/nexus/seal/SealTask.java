@@ -56,8 +56,9 @@ sealed interface SealTask {
         byte[] address = utf8(t.caller.address());
         byte[] presenter = utf8(t.caller.presenter());
         byte[] login = utf8(t.caller.login());
-        ByteBuffer out = ByteBuffer.allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + KEY_BYTES + 10 + id.length + rule.length
-            + address.length + presenter.length + login.length);
+        ByteBuffer out = ByteBuffer
+            .allocate(1 + (t.tenant == 0 ? 0 : 4) + 2 + 8 + KEY_BYTES + 10 + id.length + rule.length
+                + address.length + presenter.length + login.length);
         if (t.tenant == 0) {
           out.put((byte) SUBMIT_SHARD);
         } else {

@@ -172,7 +172,8 @@ public final class TenantKeyShards implements AutoCloseable {
     }
   }
 
-  private void setSealed(Tenant tenant, boolean sealed, String reason, Caller caller, Instant deadline) throws Exception {
+  private void setSealed(Tenant tenant, boolean sealed, String reason, Caller caller, Instant deadline)
+      throws Exception {
     Mutation mutation = Mutation.because(reason, store.tenants().name(tenant.number()).orElseThrow(),
         new TenantEvent.TenantChanged(tenant.number(), TenantSettings.of(TenantSetting.SEALED, sealed ? 1 : 0)));
     Outcome.Accepted accepted = writer.write(UUID.randomUUID().toString(), List.of(mutation), deadline,
@@ -184,7 +185,8 @@ public final class TenantKeyShards implements AutoCloseable {
     List<Tenant> now = store.tenantHolders().missingKeys();
     lacking.keySet().retainAll(now.stream().map(Tenant::number).toList());
     if (!now.isEmpty()) {
-      List<PeerReport> others = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT)).stream()
+      List<PeerReport> others = Await.on(raft.peers(PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT).plus(PEER_TIMEOUT))
+          .stream()
           .filter(peer -> !peer.id().equals(raft.status().self())).toList();
       for (Tenant tenant : now) {
         long since = lacking.computeIfAbsent(tenant.number(), _ -> System.nanoTime());
@@ -202,7 +204,8 @@ public final class TenantKeyShards implements AutoCloseable {
     for (PeerReport peer : others) {
       try {
         byte[] key = peer.reachable()
-            ? Await.on(raft.runTask(peer.id(), new SealTask.GetTenantKey(tenant).encode(), PEER_TIMEOUT), Instant.now().plus(PEER_TIMEOUT))
+            ? Await.on(raft.runTask(peer.id(), new SealTask.GetTenantKey(tenant).encode(), PEER_TIMEOUT),
+                Instant.now().plus(PEER_TIMEOUT))
             : new byte[0];
         unresponsive |= !peer.reachable();
         if (key.length == SealTask.KEY_BYTES) {

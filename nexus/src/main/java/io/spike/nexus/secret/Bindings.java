@@ -24,7 +24,8 @@ public final class Bindings {
 
   /** The same at the point in time of {@code view}. */
   public SecretAttributes of(ReadView view, String path, Permission permission) {
-    return of(view.isPast() ? metadata.asOf(store.history().asOf(view.position().sequence()), null) : metadata.latest(), path,
+    return of(view.isPast() ? metadata.asOf(store.history().asOf(view.position().sequence()), null) : metadata.latest(),
+        path,
         permission);
   }
 

@@ -130,7 +130,8 @@ public final class MetadataReader {
     }
 
     private SecretState state(int tenant, long sequence, @Nullable Secret stored) {
-      return new SecretState(stored, sequence, fields(sequence), defaultsSequence(tenant), defaults(tenant), past == null ? now() : pastTime);
+      return new SecretState(stored, sequence, fields(sequence), defaultsSequence(tenant), defaults(tenant),
+          past == null ? now() : pastTime);
     }
 
     private long sequence(int tenant, String name) {

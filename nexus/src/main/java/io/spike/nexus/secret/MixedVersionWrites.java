@@ -84,12 +84,14 @@ final class MixedVersionWrites {
     }
     SecretCommand conditional = expectingVersions(command, context.selection(), context.secret());
     // A patch's fingerprint covers values that it did not send, so a recognized retry would confirm a guess at them.
-    return request.write() instanceof PatchWrite && !ValueAccess.mayRead(request.call(), context.secret(), store.state())
-        ? Mutation.unrepeatable(first.path(), conditional, first.content())
-        : Mutation.of(first.path(), conditional, first.content());
+    return request.write() instanceof PatchWrite
+        && !ValueAccess.mayRead(request.call(), context.secret(), store.state())
+            ? Mutation.unrepeatable(first.path(), conditional, first.content())
+            : Mutation.of(first.path(), conditional, first.content());
   }
 
-  private static SecretCommand expectingVersions(SecretCommand command, VersionSelection selection, SecretState secret) {
+  private static SecretCommand expectingVersions(SecretCommand command, VersionSelection selection,
+      SecretState secret) {
     long current = secret.head(CURRENT);
     if (selection == CURRENT) {
       return command instanceof SecretCommand.WriteSecret write
@@ -114,8 +116,9 @@ final class MixedVersionWrites {
         return false;
       }
       Mutation mutation = firstMutation(request, context, plan);
-      return earlier.beganWith(mutation) || (store.metadata().sequence(request.tenant(), mutation.path(), first) == first
-          && mutation.command() instanceof MetadataCommand && isApplied(request.write(), metadata.fields(first)));
+      return earlier.beganWith(mutation)
+          || (store.metadata().sequence(request.tenant(), mutation.path(), first) == first
+              && mutation.command() instanceof MetadataCommand && isApplied(request.write(), metadata.fields(first)));
     } catch (Failure _) {
       // The earlier request succeeded in this state, so it was a different one.
       return false;

@@ -64,7 +64,8 @@ public final class SecretImport {
    *
    * @param requestId the ID of this step
    */
-  public Result<Boolean> importVersion(Call call, String requestId, int tenant, ImportedVersion version) throws Exception {
+  public Result<Boolean> importVersion(Call call, String requestId, int tenant, ImportedVersion version)
+      throws Exception {
     LogPosition before = store.state().position();
     if (isImported(tenant, version)) {
       return new Result<>(false, before);
@@ -100,8 +101,9 @@ public final class SecretImport {
       return true;
     }
     if (imported.number() < secret.highest()) {
-      throw conflict("cannot import version " + imported.number() + ": the latest version is already " + secret.highest()
-          + ", and version numbers can only increase");
+      throw conflict(
+          "cannot import version " + imported.number() + ": the latest version is already " + secret.highest()
+              + ", and version numbers can only increase");
     }
     if (!store.secrets().isImported(secret.versions().getLast())) {
       throw conflict(
@@ -112,7 +114,9 @@ public final class SecretImport {
 
   /** A version deleted here stays deleted, and a destroyed one has no value to compare. */
   private void requireSame(Secret.Version existing, ImportedVersion imported) throws Failure {
-    Optional<byte[]> value = imported.state() == MovedSecret.State.GONE ? Optional.empty() : store.secrets().value(existing);
+    Optional<byte[]> value = imported.state() == MovedSecret.State.GONE
+        ? Optional.empty()
+        : store.secrets().value(existing);
     if (value.isEmpty()) {
       return;
     }

@@ -216,7 +216,8 @@ public final class SecretNames {
         isLastVisible = seesAll || (matches && visible.has(path));
         TenantPath tenantPath = TenantPath.parse(path);
         Optional<SecretState> secret = matches && isLastVisible
-            ? view.tenant(tenantPath.tenant()).map(tenant -> snapshot.secret(tenant, tenantPath.path())).filter(this::isListed)
+            ? view.tenant(tenantPath.tenant()).map(tenant -> snapshot.secret(tenant, tenantPath.path()))
+                .filter(this::isListed)
             : Optional.empty();
         if (secret.isPresent() && selection.take(path, secret.get())) {
           visible.recordDisclosure(path);
@@ -258,7 +259,8 @@ public final class SecretNames {
   /** Hides the cursor, which may name a secret that the caller must not see. */
   private String closed(String path) {
     return CLOSED
-        + Base64.getUrlEncoder().withoutPadding().encodeToString(store.keys().cipherKeys(0).encrypt(path.getBytes(UTF_8)));
+        + Base64.getUrlEncoder().withoutPadding()
+            .encodeToString(store.keys().cipherKeys(0).encrypt(path.getBytes(UTF_8)));
   }
 
   private String opened(String after) throws Failure {
@@ -280,13 +282,15 @@ public final class SecretNames {
 
   /** Up to a few SPIKE paths of live, visible secrets that differ from {@code tenantPath} only in slashes. */
   public List<String> neighbours(Call call, TenantPath tenantPath) {
-    List<String> segments = Arrays.stream(tenantPath.path().split(SLASH)).filter(segment -> !segment.isEmpty()).toList();
+    List<String> segments = Arrays.stream(tenantPath.path().split(SLASH)).filter(segment -> !segment.isEmpty())
+        .toList();
     LogState state = store.state();
     String root = tenantPath.full().substring(0, tenantPath.full().length() - tenantPath.path().length());
     return segments.isEmpty()
         ? List.of()
         : spellings(state, root, segments, true)
-            .filter(path -> !path.equals(tenantPath.full()) && VisibleNames.isVisible(call, path, state) && isLive(path))
+            .filter(
+                path -> !path.equals(tenantPath.full()) && VisibleNames.isVisible(call, path, state) && isLive(path))
             .limit(MAX_NEIGHBOURS).toList();
   }
 
@@ -309,7 +313,8 @@ public final class SecretNames {
 
   private boolean isLive(String path) {
     TenantPath tenantPath = TenantPath.parse(path);
-    return store.tenants().number(tenantPath.tenant()).filter(tenant -> metadata.latest().secret(tenant, tenantPath.path()).current() != 0)
+    return store.tenants().number(tenantPath.tenant())
+        .filter(tenant -> metadata.latest().secret(tenant, tenantPath.path()).current() != 0)
         .isPresent();
   }
 }

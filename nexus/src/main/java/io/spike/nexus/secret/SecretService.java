@@ -137,7 +137,8 @@ public final class SecretService {
     call.permissions().requireAuthorized(path);
     Result<Typed> typed = reader.read(call, view -> {
       int tenant = view.tenant(path.tenant()).orElseThrow(Tenants::unknown);
-      boolean anyTime = ignoreValidity && call.permissions().allows(Operation.SECRET_METADATA_UPDATE, path.full(), view.state());
+      boolean anyTime = ignoreValidity
+          && call.permissions().allows(Operation.SECRET_METADATA_UPDATE, path.full(), view.state());
       while (true) {
         SecretState secret = metadata.of(call, view).secret(tenant, path.path());
         Found found = read(call, view, path, CURRENT, 0, anyTime);
@@ -163,9 +164,10 @@ public final class SecretService {
     Secret.Version stored = (selection == CURRENT
         ? view.version(tenant, path.path(), number)
         : snapshot.secret(tenant, path.path()).version(selection, Math.max(number, 0)).map(SecretState.Version::stored))
-        .orElseThrow(() -> selection.describesUnreadableVersions() || view.isPast() || store.secrets().find(tenant, path.path()).isPresent()
-            ? NO_VERSION
-            : names.noSecret(call, path));
+        .orElseThrow(() -> selection.describesUnreadableVersions() || view.isPast()
+            || store.secrets().find(tenant, path.path()).isPresent()
+                ? NO_VERSION
+                : names.noSecret(call, path));
     // Read after the version, so that the attributes are at least as new as those that were written with it.
     SecretState secret = snapshot.settings(tenant, path.path());
     SecretState.Version version = secret.describe(stored);

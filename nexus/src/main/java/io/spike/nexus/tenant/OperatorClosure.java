@@ -39,7 +39,8 @@ public final class OperatorClosure {
 
   /** Whether an operator, not the tenant, wrote this version of one of a tenant's policies. */
   public static boolean isByOperator(EventStore store, ActivePolicy policy) {
-    return store.history().descriptor(policy.sequence()).filter(written -> written.policy().equals(SUPERUSER_RULE)).isPresent();
+    return store.history().descriptor(policy.sequence()).filter(written -> written.policy().equals(SUPERUSER_RULE))
+        .isPresent();
   }
 
   /** The changes to write; throws if an operator would open the tenant, or close it with an operator's policies inside. */
@@ -73,7 +74,8 @@ public final class OperatorClosure {
       // The policies of a sealed tenant cannot be inspected.
       TenantClosedException.requireKeys(record.state());
     }
-    long operatorPolicies = store.policies().of(tenant).all().stream().filter(policy -> isByOperator(store, policy)).count();
+    long operatorPolicies = store.policies().of(tenant).all().stream().filter(policy -> isByOperator(store, policy))
+        .count();
     if (operatorPolicies > 0) {
       throw Failure.badRequest("the tenant has policies that an operator wrote (" + operatorPolicies
           + "), and they would still grant access; the tenant's pilot must review them with 'spike policy list'"

@@ -185,7 +185,8 @@ public final class TenantLifecycle {
   }
 
   private TenantView view(String name, Tenant tenant) {
-    return new TenantView(name, tenant, store.tenants().describe(tenant), store.metadataLimits().usage(tenant.number()));
+    return new TenantView(name, tenant, store.tenants().describe(tenant),
+        store.metadataLimits().usage(tenant.number()));
   }
 
   private static Tenant record(LogState state, int number) throws Failure {

@@ -101,7 +101,8 @@ public final class Tokens {
     long maxTtl = requested.maxTtl() > 0 ? Math.min(requested.maxTtl(), MAX_TTL.toNanos()) : MAX_TTL.toNanos();
     long end = unlimited ? latest : Math.min(latest, now + maxTtl);
     long until = Math.min(now + grantedTtl(requested.ttl()), end);
-    Token token = new Token(caller.id(), caller.tenant(), now, until, requested.type() == Token.Type.BATCH ? until : end,
+    Token token = new Token(caller.id(), caller.tenant(), now, until,
+        requested.type() == Token.Type.BATCH ? until : end,
         requested.type(), caller.login());
     byte[] claims = token.encode();
     byte[] whole = Arrays.copyOf(claims, claims.length + MAC);
@@ -123,8 +124,9 @@ public final class Tokens {
     if (valid.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(issue(caller, new Lifetime(requested.type(), valid.get().limits.ttl(requested.ttl()), requested.maxTtl()),
-        requireTimeLeft(valid.get().token)));
+    return Optional
+        .of(issue(caller, new Lifetime(requested.type(), valid.get().limits.ttl(requested.ttl()), requested.maxTtl()),
+            requireTimeLeft(valid.get().token)));
   }
 
   /** Returns the token's limit for renewals, which a change of its role can move into the past. */
@@ -214,7 +216,8 @@ public final class Tokens {
       Lookup lookup = last;
       if (lookup == null || lookup.state != state) {
         Optional<StoredMetadata.Versioned> stored = store.metadata().find(SYSTEM, name);
-        lookup = new Lookup(state, stored.map(StoredMetadata.Versioned::sequence).orElse(0L), stored.map(Tokens::until));
+        lookup = new Lookup(state, stored.map(StoredMetadata.Versioned::sequence).orElse(0L),
+            stored.map(Tokens::until));
         last = lookup;
       }
       return lookup;

@@ -204,7 +204,8 @@ final class ExpirySchedule {
     if (name.isEmpty() || !start.startsWith(prefix) || !isOpen.test(tenant) || !mayReadWithin(tenant, start)) {
       return Stream.of();
     }
-    Predicate<String> isWatched = path -> Watch.covers(watched, path) && TenantPath.parse(path).tenant().equals(name.get())
+    Predicate<String> isWatched = path -> Watch.covers(watched, path)
+        && TenantPath.parse(path).tenant().equals(name.get())
         && mayRead(path);
     if (!store.secrets().anyPath(start, isWatched)) {
       return Stream.of();
@@ -217,7 +218,8 @@ final class ExpirySchedule {
   /** Avoids listing the names in a tenant where no policy lets the caller read anything. */
   private boolean mayReadWithin(int tenant, String prefix) {
     return !call.principal().isAuthorizedByPolicies() || IntStream.of(SYSTEM, tenant)
-        .anyMatch(owner -> store.policies().of(owner).allowsWithin(call.principal().toString(), prefix, Permission.READ));
+        .anyMatch(
+            owner -> store.policies().of(owner).allowsWithin(call.principal().toString(), prefix, Permission.READ));
   }
 
   /** Ignores the tenant's state, because a watch may wait for a suspended tenant. */

@@ -299,7 +299,8 @@ class AuthorizerTest {
     Roles roles = Roles.from(Map.of());
     Access access = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     for (Permission permission : Permission.values()) {
-      assertThat(new Authorizer(roles, lookupWith(new Policy("", permission)), _ -> Optional.empty()).authorizeSuper(access))
+      assertThat(
+          new Authorizer(roles, lookupWith(new Policy("", permission)), _ -> Optional.empty()).authorizeSuper(access))
           .isInstanceOf(permission == Permission.SUPER
               ? AuthorizationDecision.Allowed.class
               : AuthorizationDecision.Denied.class);
@@ -317,7 +318,8 @@ class AuthorizerTest {
     for (Permission required : Permission.values()) {
       for (String path : List.of(ReservedPaths.CIPHER, ReservedPaths.CIPHER + "/", "db")) {
         assertThat(
-            authorizer.authorize(authorizer.principal(lite), path, required, lookupWith(new Policy("", Permission.SUPER))))
+            authorizer.authorize(authorizer.principal(lite), path, required,
+                lookupWith(new Policy("", Permission.SUPER))))
             .isInstanceOf(required == Permission.EXECUTE && path.equals(ReservedPaths.CIPHER)
                 ? AuthorizationDecision.Allowed.class
                 : AuthorizationDecision.Denied.class);
@@ -329,11 +331,13 @@ class AuthorizerTest {
   void decisionNamesPolicyOrMissingPermission() {
     Access access = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     Roles roles = Roles.from(Map.of());
-    assertThat(new Authorizer(roles, lookupWith(new Policy("", Permission.READ)), _ -> Optional.empty()).authorize(access,
-        LogState.EMPTY))
+    assertThat(
+        new Authorizer(roles, lookupWith(new Policy("", Permission.READ)), _ -> Optional.empty()).authorize(access,
+            LogState.EMPTY))
         .isEqualTo(new AuthorizationDecision.Allowed("policy p version 1"));
-    assertThat(new Authorizer(roles, lookupWith(new Policy("", Permission.WRITE)), _ -> Optional.empty()).authorize(access,
-        LogState.EMPTY))
+    assertThat(
+        new Authorizer(roles, lookupWith(new Policy("", Permission.WRITE)), _ -> Optional.empty()).authorize(access,
+            LogState.EMPTY))
         .isEqualTo(new AuthorizationDecision.Denied("no policy allows read", false));
   }
 }

@@ -17,10 +17,11 @@ class OperationTest {
   /** A new operation is recorded unless it is added to this list. */
   @Test
   void onlyListedOperationsAreUnrecorded() {
-    assertThat(Arrays.stream(Operation.values()).filter(operation -> !operation.isRecorded())).containsExactlyInAnyOrder(
-        Operation.HEALTH_READ, Operation.CLUSTER_READ, Operation.CHECKPOINT_READ, Operation.CAPABILITIES_READ,
-        Operation.LOGIN_OPTIONS,
-        // Recorded only if they decrypt names, so that tailing the log does not record its own reads forever.
-        Operation.LOG_READ, Operation.ENTRY_PROVE);
+    assertThat(Arrays.stream(Operation.values()).filter(operation -> !operation.isRecorded()))
+        .containsExactlyInAnyOrder(
+            Operation.HEALTH_READ, Operation.CLUSTER_READ, Operation.CHECKPOINT_READ, Operation.CAPABILITIES_READ,
+            Operation.LOGIN_OPTIONS,
+            // Recorded only if they decrypt names, so that tailing the log does not record its own reads forever.
+            Operation.LOG_READ, Operation.ENTRY_PROVE);
   }
 }

@@ -52,9 +52,11 @@ class OperationWordsTest {
             Operation.TENANT_UNSEAL.word(), Operation.TENANT_CLOSE.word(), Operation.TENANT_OPEN.word(),
             Operation.TENANT_BREAK_GLASS.word(), Operation.TENANT_UPDATE.word());
     MetadataEvent metadata = new MetadataEvent.MetadataWritten();
-    assertThat(List.of(OperationNames.of(metadata, MetadataFields.name("a")), OperationNames.of(metadata, MetadataFields.ALL),
-        OperationNames.of(metadata, TokenExpiry.name("a"))))
-        .containsExactly(Operation.SECRET_METADATA_UPDATE.word(), Operation.TENANT_DEFAULTS_UPDATE.word(), Operation.TOKEN_CHANGE.word());
+    assertThat(
+        List.of(OperationNames.of(metadata, MetadataFields.name("a")), OperationNames.of(metadata, MetadataFields.ALL),
+            OperationNames.of(metadata, TokenExpiry.name("a"))))
+        .containsExactly(Operation.SECRET_METADATA_UPDATE.word(), Operation.TENANT_DEFAULTS_UPDATE.word(),
+            Operation.TOKEN_CHANGE.word());
     assertThat(OperationNames.of(metadata, MountTable.NAME)).isEqualTo(Operation.MOUNT_CHANGE.word());
     assertThat(List.of(OperationNames.of(moved(2), "acme"), OperationNames.of(moved(0), "acme")))
         .containsExactly(Operation.TENANT_HOLD_KEY.word(), Operation.TENANT_RETURN_KEY.word());

@@ -116,7 +116,8 @@ class DenialWindowsTest {
     assertThat(windows.takeAggregates(SECOND)).singleElement().satisfies(fold -> {
       assertThat(fold.count()).isEqualTo(50);
       assertThat(fold.caller().spiffeId()).isEqualTo("spiffe://spike.ist/spike/nexus");
-      assertThat(List.of(fold.operation(), fold.resource(), fold.deniedRequestId())).containsExactly(Denial.OVERFLOW, "", "");
+      assertThat(List.of(fold.operation(), fold.resource(), fold.deniedRequestId())).containsExactly(Denial.OVERFLOW,
+          "", "");
     });
     windows.takeAggregates(3 * SECOND);
     assertThat(windows.admit(denial("late", 3 * SECOND))).isTrue();
@@ -146,7 +147,8 @@ class DenialWindowsTest {
     List<Denial> folds = windows.aggregates();
 
     assertThat(folds.getFirst().count()).isEqualTo(2);
-    assertThat(folds).filteredOn(Denial::isOverflow).extracting(Denial::resource, Denial::count, Denial::deniedRequestId)
+    assertThat(folds).filteredOn(Denial::isOverflow)
+        .extracting(Denial::resource, Denial::count, Denial::deniedRequestId)
         .containsExactly(tuple("tenants/acme/", 5, ""), tuple("tenants/globex/", 1, ""), tuple("", 1, ""));
     windows.flush(SECOND, _ -> false);
     assertThat(windows.aggregates()).as("the same IDs, so that a retry is recorded once").isEqualTo(folds);
@@ -188,7 +190,8 @@ class DenialWindowsTest {
     assertThat(admitted).isEqualTo(DenialWindows.MAX_INDIVIDUAL);
     assertThat(windows.aggregates()).filteredOn(fold -> !fold.isOverflow()).extracting(fold -> fold.caller().login())
         .hasSize(DenialWindows.MAX_AGGREGATES).doesNotHaveDuplicates().startsWith("idp:user10");
-    assertThat(windows.aggregates()).filteredOn(Denial::isOverflow).extracting(fold -> fold.caller().login(), Denial::count)
+    assertThat(windows.aggregates()).filteredOn(Denial::isOverflow)
+        .extracting(fold -> fold.caller().login(), Denial::count)
         .containsExactly(tuple("", 100 - DenialWindows.MAX_INDIVIDUAL - DenialWindows.MAX_AGGREGATES));
   }
 

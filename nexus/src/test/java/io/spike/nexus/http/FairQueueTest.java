@@ -94,7 +94,8 @@ class FairQueueTest {
     assertThat(waiting.hasBegun()).isTrue();
 
     stuck.forEach(Ticket::close);
-    assertThat(started(enqueue("noisy", 100))).as("slow requests do not release their slot twice").isEqualTo(FairQueue.SHARE - 1);
+    assertThat(started(enqueue("noisy", 100))).as("slow requests do not release their slot twice")
+        .isEqualTo(FairQueue.SHARE - 1);
   }
 
   @Test

@@ -40,7 +40,8 @@ class PathTableTest {
         .of("a", "a", "a/b//c/", "a/b//c/", "..", "..", "a%2Fb+c%20d%2525", "a/b+c d%25",
             "schl%C3%BCssel", "schlüssel")
         .entrySet()) {
-      assertFinds(table, "/v1/secret/data/" + each.getKey(), "/v1/secret/data/{path...}", Map.of("path", each.getValue()));
+      assertFinds(table, "/v1/secret/data/" + each.getKey(), "/v1/secret/data/{path...}",
+          Map.of("path", each.getValue()));
     }
     assertThatThrownBy(() -> table.find("/v1/secret/data/%zz")).isInstanceOfSatisfying(Failure.class,
         failure -> assertThat(failure.code()).isEqualTo(ErrorCode.API_BAD_REQUEST));

@@ -261,7 +261,8 @@ class PipelineTest {
     steps.clear();
     headers.put("Expect", "100-continue");
     assertThat(run("large", "spiffe://spike.ist/nobody", streamed).status()).isEqualTo(401);
-    assertThat(steps).as("a client that awaits 100 Continue is denied without it").containsExactly("peer", "confirm", "record");
+    assertThat(steps).as("a client that awaits 100 Continue is denied without it").containsExactly("peer", "confirm",
+        "record");
     steps.clear();
     assertThat(run("larger", SUPERUSER, streamed).message()).isEqualTo("too long");
     assertThat(steps).containsExactly("peer", "stream", "peer",

@@ -36,7 +36,8 @@ class TenantRatesTest {
 
   @Test
   void rateLimitAppliesPerTenant() {
-    assertThat(countAdmitted(tenant(1, 100), -SECOND)).as("a burst of one second's worth, then the steady rate").isBetween(199, 200);
+    assertThat(countAdmitted(tenant(1, 100), -SECOND)).as("a burst of one second's worth, then the steady rate")
+        .isBetween(199, 200);
     assertThat(countAdmitted(tenant(1, 100), 0)).isBetween(99, 101);
     assertThat(countAdmitted(tenant(2, 0), 0)).as("not limited").isEqualTo(1000);
     assertThat(countAdmitted(tenant(3, 5000), 0)).isEqualTo(1000);

@@ -158,7 +158,8 @@ class CoverageTest {
 
   private void overflow(int tenant, Caller caller) throws IOException {
     apply(store.requests().encrypt(tenant, caller, "r" + clock, clock + 1_000_000_000, store.state(),
-        List.of(new DenialMutation("", IndexedRecord.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
+        List.of(
+            new DenialMutation("", IndexedRecord.OVERFLOW, new AuditEvent.AccessDenied("nexus-1", 50, clock, clock)))));
     clock += 1_000_000_000;
   }
 

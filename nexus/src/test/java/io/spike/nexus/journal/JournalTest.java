@@ -63,8 +63,9 @@ class JournalTest {
       try (Journal next = open(copyAsAfterKill())) {
         next.append(0, new byte[]{4});
         List<PendingRecord> all = pending(next);
-        assertThat(all).extracting(PendingRecord::tenant, PendingRecord::number, record -> record.encrypted()[0]).containsExactly(
-            tuple(0, 1L, (byte) 1), tuple(7, 1L, (byte) 2), tuple(0, 2L, (byte) 3), tuple(0, 1L, (byte) 4));
+        assertThat(all).extracting(PendingRecord::tenant, PendingRecord::number, record -> record.encrypted()[0])
+            .containsExactly(
+                tuple(0, 1L, (byte) 1), tuple(7, 1L, (byte) 2), tuple(0, 2L, (byte) 3), tuple(0, 1L, (byte) 4));
         assertThat(all.getLast().start()).as("although the clock was set back").isGreaterThan(all.getFirst().start());
       }
     }

@@ -70,7 +70,8 @@ class TenantNumbersTest {
         assertThat(first.take().get()).isEqualTo(refused);
       }
       Future<Outcome> following = threads.submit(this::create);
-      assertThat(awaitSent(TENANTS + 2).getLast().number).as("earlier refusals do not reset the numbering again").isEqualTo(9);
+      assertThat(awaitSent(TENANTS + 2).getLast().number).as("earlier refusals do not reset the numbering again")
+          .isEqualTo(9);
       awaitSent(TENANTS + 2).stream().skip(TENANTS).forEach(each -> complete(each, accepted));
       assertThat(next.get()).isEqualTo(accepted);
       assertThat(following.get()).isEqualTo(accepted);

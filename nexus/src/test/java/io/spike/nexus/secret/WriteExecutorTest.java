@@ -191,7 +191,8 @@ class WriteExecutorTest {
     writes.put("typed", (call, path, variant) -> secrets.writeTyped(call, path,
         new TypedWrite(SecretAttributes.NONE, json(variant), "", null, null)));
     writes.put("attributes", (call, path, variant) -> secrets.writeTyped(call, path,
-        new TypedWrite(new SecretAttributes(SecretType.RAW, "", Map.of("variant", "v" + variant), Map.of(), null, null), null, "", null, null)));
+        new TypedWrite(new SecretAttributes(SecretType.RAW, "", Map.of("variant", "v" + variant), Map.of(), null, null),
+            null, "", null, null)));
     return writes;
   }
 

@@ -106,10 +106,12 @@ final class ChangeRules {
     if (view.voters.size() == 1) {
       return Optional.of("node " + name + " is the only member");
     }
-    Set<PeerName> remaining = view.voters.stream().filter(voter -> !voter.equals(leaving.get())).collect(Collectors.toSet());
+    Set<PeerName> remaining = view.voters.stream().filter(voter -> !voter.equals(leaving.get()))
+        .collect(Collectors.toSet());
     return view.joint
         ? Optional.of(CHANGING)
-        : checkMajority(view, remaining, 0, CAUGHT_UP, "removing the node would leave the cluster without a healthy quorum: ");
+        : checkMajority(view, remaining, 0, CAUGHT_UP,
+            "removing the node would leave the cluster without a healthy quorum: ");
   }
 
   /** Whether leadership may be transferred to another member. Writes wait during an attempt, so it must be likely to succeed. */
@@ -130,8 +132,10 @@ final class ChangeRules {
    * Requires a healthy majority among {@code voters} plus {@code added} new ones; otherwise returns one clause on why
    * not.
    */
-  private static Optional<String> checkMajority(View view, Set<PeerName> voters, int added, long maxLag, String refusalPrefix) {
-    List<String> unhealthy = voters.stream().filter(voter -> !isHealthy(voter, view, maxLag)).map(PeerName::name).sorted()
+  private static Optional<String> checkMajority(View view, Set<PeerName> voters, int added, long maxLag,
+      String refusalPrefix) {
+    List<String> unhealthy = voters.stream().filter(voter -> !isHealthy(voter, view, maxLag)).map(PeerName::name)
+        .sorted()
         .toList();
     int size = voters.size() + added;
     return 2 * (size - unhealthy.size()) > size

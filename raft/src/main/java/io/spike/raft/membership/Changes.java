@@ -110,7 +110,8 @@ public final class Changes {
    * @return completes with the change; fails with {@link UnavailableException} if another change is in progress or it
    *     was refused
    */
-  CompletableFuture<byte[]> begin(String description, @Nullable PeerName leaving, @Nullable PeerName joining, String address) {
+  CompletableFuture<byte[]> begin(String description, @Nullable PeerName leaving, @Nullable PeerName joining,
+      String address) {
     if (!inProgress.compareAndSet(null, description)) {
       return refused("another membership change is in progress: " + inProgress().orElse("it just finished, so retry"));
     }

@@ -93,14 +93,16 @@ final class DeadLeader {
   /** Whether a majority of each voter set found the leader dead in this term. */
   static boolean isAgreed(Voters voters, long term, Collection<Finding> findings) {
     Set<String> leaderDead = new TreeSet<>();
-    findings.stream().filter(finding -> finding.leaderDead && finding.term == term).map(finding -> finding.node.toString())
+    findings.stream().filter(finding -> finding.leaderDead && finding.term == term)
+        .map(finding -> finding.node.toString())
         .forEach(leaderDead::add);
     return voters.isMajority(leaderDead);
   }
 
   /** How many other nodes should start an election before this one: a shorter log cannot win, and wastes a term. */
   static int countAhead(Finding own, Collection<Finding> others) {
-    return (int) others.stream().filter(other -> !other.node.equals(own.node) && other.leaderDead && other.goesBefore(own))
+    return (int) others.stream()
+        .filter(other -> !other.node.equals(own.node) && other.leaderDead && other.goesBefore(own))
         .count();
   }
 }

@@ -103,7 +103,8 @@ public final class EmptyStartCheck {
     }
     PeerClient client = connection.apply(new Member(announcement.node().name(), announcement.address()));
     client.send(PeerRpc.Kind.VOTERS, new byte[0], TIMEOUT)
-        .thenComposeAsync(configuration -> compare(client, announcement.node(), MetaFiles.members(configuration)), executor)
+        .thenComposeAsync(configuration -> compare(client, announcement.node(), MetaFiles.members(configuration)),
+            executor)
         .whenCompleteAsync((_, _) -> client.close(), executor);
   }
 

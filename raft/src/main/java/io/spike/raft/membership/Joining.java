@@ -97,7 +97,8 @@ public final class Joining {
 
   /** A node that has a predecessor in the group asks to replace it. */
   private CompletableFuture<Void> join(PeerClient client) {
-    return client.send(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it restarted with an empty store").encode(), TIMEOUT)
+    return client
+        .send(PeerRpc.Kind.JOIN, new AdmissionRequest(self, "it restarted with an empty store").encode(), TIMEOUT)
         .thenAccept(_ -> LOG.info("node {} is being added to the cluster by node {}", self, client.peer()));
   }
 

@@ -188,7 +188,8 @@ public final class LeaderWatch implements AutoCloseable {
   private Finding finding(Suspicion suspicion) {
     TermIndex last = group.lastEntry();
     boolean gone = last != null && follows(suspicion) && refusesConnections(suspicion.leader().name());
-    return new Finding(self, group.term(), gone, eligible.getAsBoolean(), last == null ? TermIndex.valueOf(0, 0) : last);
+    return new Finding(self, group.term(), gone, eligible.getAsBoolean(),
+        last == null ? TermIndex.valueOf(0, 0) : last);
   }
 
   private boolean refusesConnections(String name) {

@@ -64,7 +64,8 @@ public final class MemberReports {
   }
 
   static PeerReport report(String id, SelfReport selfReport, long roundTrip) {
-    return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(), selfReport.applied(), selfReport.clock(),
+    return new PeerReport(id, true, selfReport.generation(), selfReport.role(), selfReport.term(), selfReport.applied(),
+        selfReport.clock(),
         roundTrip, selfReport.status(), "");
   }
 }

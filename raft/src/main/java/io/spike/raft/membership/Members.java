@@ -111,7 +111,8 @@ public final class Members implements AutoCloseable {
         add(member);
       }
     }
-    configured.stream().filter(member -> names.contains(member.id()) && !all.containsKey(member.id())).forEach(this::add);
+    configured.stream().filter(member -> names.contains(member.id()) && !all.containsKey(member.id()))
+        .forEach(this::add);
     for (String name : List.copyOf(all.keySet())) {
       if (!names.contains(name)) {
         LOG.info("node {} is no longer a cluster member", name);

@@ -57,7 +57,8 @@ public final class MembershipRequests {
 
   public CompletableFuture<List<Newcomer>> newcomers(Duration timeout) {
     List<CompletableFuture<Newcomer>> responses = newcomers.all().stream()
-        .filter(announcement -> !members.all().containsKey(announcement.node().name()) || isOutside(announcement.node()))
+        .filter(
+            announcement -> !members.all().containsKey(announcement.node().name()) || isOutside(announcement.node()))
         .map(announcement -> probe(announcement, timeout)).toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
         .thenApplyAsync(_ -> responses.stream().map(CompletableFuture::join).toList(), executor);
@@ -85,7 +86,8 @@ public final class MembershipRequests {
 
   /** Adds a node that an operator has admitted; does nothing if this node is not responsible or it is too early. */
   public void onAnnouncement(Newcomers.Announcement announcement) {
-    if (!announcement.admitted() || !changes.group().leads() || !isOutside(announcement.node()) || changes.inProgress().isPresent()
+    if (!announcement.admitted() || !changes.group().leads() || !isOutside(announcement.node())
+        || changes.inProgress().isPresent()
         || changes.hasLeft(announcement.node())) {
       return;
     }
@@ -93,7 +95,8 @@ public final class MembershipRequests {
       Optional<String> refusal = ChangeRules.checkAdd(announcement.node(), view);
       return refusal.isPresent()
           ? Changes.refused(refusal.get())
-          : changes.begin("adding node " + announcement.node() + " at " + announcement.address(), null, announcement.node(), announcement.address());
+          : changes.begin("adding node " + announcement.node() + " at " + announcement.address(), null,
+              announcement.node(), announcement.address());
     }).exceptionally(error -> {
       LOG.info("node {} has not joined yet: {}", announcement.node(), error.getMessage());
       return new byte[0];
@@ -149,7 +152,8 @@ public final class MembershipRequests {
       return respond("node '" + name + "' has not requested to join; start it first");
     }
     Member member = new Member(name, announcement.get().address());
-    return send(member, request.dryRun() ? PeerRpc.Kind.TERM : PeerRpc.Kind.ADMIT, RPC_TIMEOUT).thenApply(_ -> new byte[0])
+    return send(member, request.dryRun() ? PeerRpc.Kind.TERM : PeerRpc.Kind.ADMIT, RPC_TIMEOUT)
+        .thenApply(_ -> new byte[0])
         .exceptionallyCompose(_ -> respond("node " + name
             + " requested to join but is unreachable at its advertised address " + member.raftAddress()));
   }

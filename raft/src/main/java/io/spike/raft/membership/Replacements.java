@@ -137,8 +137,9 @@ public final class Replacements {
     if (changes.address(node.name()).isEmpty()) {
       return fresh.end;
     }
-    return requesters.compute(node.name(), (_, before) -> before != null && before.node.equals(node) && before.term == term
-        && isSilentSince(before) ? before : fresh).end;
+    return requesters.compute(node.name(),
+        (_, before) -> before != null && before.node.equals(node) && before.term == term
+            && isSilentSince(before) ? before : fresh).end;
   }
 
   private boolean isSilentSince(Requester requester) {

@@ -37,7 +37,8 @@ import java.util.function.Supplier;
  * @param executor runs blocking work
  */
 public record PeerRpcHandler(RaftSettings settings, Supplier<SelfReport> self, Path log, Batcher batcher, Reads reads,
-    ApplicationRpc applicationRpc, RatisGroup group, Members members, Newcomers newcomers, MembershipRequests membershipRequests,
+    ApplicationRpc applicationRpc, RatisGroup group, Members members, Newcomers newcomers,
+    MembershipRequests membershipRequests,
     Joining joining,
     EmptyStartCheck emptyStart, HistoryExchange histories,
     Replacements replacements, LeaderWatch leaderWatch, BooleanSupplier closing, Executor executor) {

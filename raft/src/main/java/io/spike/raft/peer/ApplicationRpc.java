@@ -52,7 +52,8 @@ public final class ApplicationRpc {
           return Optional.ofNullable(response);
         })).toList();
     return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
-        .thenApplyAsync(_ -> responses.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList(), executor);
+        .thenApplyAsync(_ -> responses.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList(),
+            executor);
   }
 
   public CompletableFuture<byte[]> runTask(String peer, byte[] task, Duration timeout) {

@@ -89,7 +89,8 @@ public final class PeerClient implements AutoCloseable {
     lock.lock();
     try {
       if (closed) {
-        response.completeExceptionally(notExecuted(Reason.CLOSED, "was not contacted because this node is shutting down"));
+        response
+            .completeExceptionally(notExecuted(Reason.CLOSED, "was not contacted because this node is shutting down"));
         return response;
       }
       Stream stream = stream();

@@ -122,7 +122,8 @@ public final class PeerRpc {
 
   public static byte[] refusal(long id, UnavailableException failure) {
     byte[] message = String.valueOf(failure.getMessage()).getBytes(StandardCharsets.UTF_8);
-    byte[] content = ByteBuffer.allocate(1 + message.length).put((byte) failure.reason().ordinal()).put(message).array();
+    byte[] content = ByteBuffer.allocate(1 + message.length).put((byte) failure.reason().ordinal()).put(message)
+        .array();
     return response(id, failure.outcomeUnknown() ? Status.UNKNOWN : Status.REFUSED, content);
   }
 

@@ -24,5 +24,6 @@ public interface LeaderView {
 
   Voters voters();
 
-  CompletableFuture<?> changeVoters(@Nullable PeerName leaving, @Nullable PeerName joining, String address) throws IOException;
+  CompletableFuture<?> changeVoters(@Nullable PeerName leaving, @Nullable PeerName joining, String address)
+      throws IOException;
 }

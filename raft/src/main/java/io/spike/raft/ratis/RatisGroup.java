@@ -260,7 +260,8 @@ public final class RatisGroup implements LeaderView, FollowerView {
    * exception, nothing changed.
    */
   @Override
-  public CompletableFuture<RaftClientReply> changeVoters(@Nullable PeerName leaving, @Nullable PeerName joining, String address)
+  public CompletableFuture<RaftClientReply> changeVoters(@Nullable PeerName leaving, @Nullable PeerName joining,
+      String address)
       throws IOException {
     List<RaftPeer> now = List.copyOf(division.getRaftConf().getCurrentPeers());
     List<RaftPeer> then = new ArrayList<>(now);

@@ -341,7 +341,8 @@ public final class LogCheck {
       }
       file[spot] ^= (byte) (1 << bit % Byte.SIZE);
       Length length = length(file, at);
-      boolean found = length != null && length.end() + Integer.BYTES <= file.length && hasValidChecksum(file, at, length.end());
+      boolean found = length != null && length.end() + Integer.BYTES <= file.length
+          && hasValidChecksum(file, at, length.end());
       file[spot] ^= (byte) (1 << bit % Byte.SIZE);
       if (found) {
         return true;

@@ -146,7 +146,8 @@ public final class SnapshotFetcher {
         Files.delete(file);
       }
     }
-    deleteAllExcept(Stream.concat(Stream.of(target), manifest.files().stream().map(this::partialFile)).collect(Collectors.toSet()));
+    deleteAllExcept(
+        Stream.concat(Stream.of(target), manifest.files().stream().map(this::partialFile)).collect(Collectors.toSet()));
   }
 
   private void deleteAllExcept(Set<Path> kept) throws IOException {
@@ -192,7 +193,8 @@ public final class SnapshotFetcher {
       }
       long offset = out.size();
       while (offset < file.size()) {
-        byte[] chunk = fetchChunk(channel, SnapshotService.readRequest(at, file.name(), offset, SnapshotService.MAX_CHUNK));
+        byte[] chunk = fetchChunk(channel,
+            SnapshotService.readRequest(at, file.name(), offset, SnapshotService.MAX_CHUNK));
         if (chunk.length == 0) {
           throw new IOException("snapshot file " + file.name() + " ends at " + offset + " instead of " + file.size());
         }

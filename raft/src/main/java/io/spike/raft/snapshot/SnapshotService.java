@@ -50,7 +50,8 @@ public final class SnapshotService {
   /** The service to register on the Raft port. */
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(Grpc.SNAPSHOTS)
-        .addMethod(Grpc.NEWEST, ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> newest(request))))
+        .addMethod(Grpc.NEWEST,
+            ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> newest(request))))
         .addMethod(Grpc.READ, ServerCalls.asyncUnaryCall((request, response) -> serve(response, () -> read(request))))
         .build();
   }

@@ -93,7 +93,8 @@ class ClockSkewTransferIT {
   @Test
   void transfersOncePerTermWhenCandidateBecomesEligible() {
     AtomicBoolean eligible = new AtomicBoolean();
-    ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> eligible.get() ? 1 : 0), "a");
+    ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> eligible.get() ? 1 : 0),
+        "a");
     List<String> candidates = new ArrayList<>();
     for (long term : new long[]{1, 1, 1, 2, 2}) {
       guard.check(term, () -> CompletableFuture.completedFuture(PEERS), candidate -> {

@@ -90,7 +90,8 @@ class ChangeRulesTest {
     PeerReport otherGeneration = healthy("b.1", NEEDED);
     PeerReport behind = healthy("b", NEEDED - 1);
     for (PeerReport unhealthy : List.of(unreachable("b"), otherTerm, otherGeneration, behind)) {
-      assertThat(ChangeRules.checkDiscard(peer("c"), view(voters, unhealthy, unreachable("c")))).as(unhealthy.toString()).get()
+      assertThat(ChangeRules.checkDiscard(peer("c"), view(voters, unhealthy, unreachable("c"))))
+          .as(unhealthy.toString()).get()
           .asString().contains("do not form a healthy quorum; unreachable or lagging: b");
     }
     // A group of two tolerates no failure; a group of five tolerates two.
@@ -117,7 +118,8 @@ class ChangeRulesTest {
   void addRequiresQuorumOfEnlargedGroup() {
     assertThat(ChangeRules.checkAdd(peer("d.7"), THREE)).as("three of four are healthy").isEmpty();
     assertThat(ChangeRules.checkAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
-    View lost = view(Set.of("a", "b", "c", "d", "e"), healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"), unreachable("e"));
+    View lost = view(Set.of("a", "b", "c", "d", "e"), healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"),
+        unreachable("e"));
     assertThat(ChangeRules.checkAdd(peer("f.7"), lost)).as("four of six").isEmpty();
     View two = view(Set.of("a", "b"), unreachable("b"));
     assertThat(ChangeRules.checkAdd(peer("c.7"), two)).as("two of three").isEmpty();

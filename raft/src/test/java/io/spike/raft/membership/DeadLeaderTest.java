@@ -59,7 +59,8 @@ class DeadLeaderTest {
     assertThat(DeadLeader.countAhead(mine, List.of(finding("c", TERM, true, true, 11)))).isEqualTo(1);
     assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, false, 10)))).isZero();
     assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, true, 10)))).isEqualTo(1);
-    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, false, true, 99)))).as("a node that does not suspect the leader").isZero();
+    assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, false, true, 99))))
+        .as("a node that does not suspect the leader").isZero();
   }
 
   @Test

@@ -58,7 +58,8 @@ class AddresseeGuardTest {
 
   private static List<Object> deliver(boolean singleNode, RecordingCall call, Object... messages) {
     List<Object> delivered = new ArrayList<>();
-    ServerCall.Listener<Object> listener = new AddresseeGuard(SELF, () -> singleNode).interceptCall(call, new Metadata(),
+    ServerCall.Listener<Object> listener = new AddresseeGuard(SELF, () -> singleNode).interceptCall(call,
+        new Metadata(),
         (_, _) -> new ServerCall.Listener<>() {
           @Override
           public void onMessage(Object message) {

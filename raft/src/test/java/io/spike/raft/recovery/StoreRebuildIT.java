@@ -168,7 +168,8 @@ class StoreRebuildIT {
         fill(first.node(), 5);
         awaitCatchUp(third, first.node());
         assertThat(third.store().applied().index()).isGreaterThan(before);
-        assertThat(third.node().files().lastInheritance() != 0).as("inherited a peer's files").isEqualTo(damage.affectsSnapshots);
+        assertThat(third.node().files().lastInheritance() != 0).as("inherited a peer's files")
+            .isEqualTo(damage.affectsSnapshots);
         assertThat(third.node().voters().current()).containsExactlyInAnyOrder("node-1", "node-2", "node-3");
         assertThat(third.store().state().root()).isEqualTo(first.store().state().root());
       }

@@ -62,7 +62,8 @@ class SnapshotInstallIT {
       cluster.kill(lagging);
       cluster.start(lagging);
       assertThat(cluster.replica(lagging).size()).isGreaterThanOrEqualTo(2000);
-      assertThat(cluster.node(lagging).files().lastInheritance()).as("remembers that files came from a peer").isNotZero();
+      assertThat(cluster.node(lagging).files().lastInheritance()).as("remembers that files came from a peer")
+          .isNotZero();
       assertThat(cluster.node(cluster.leader()).files().lastInheritance()).isZero();
       assertThat(cluster.write(lagging, "last")).isEqualTo(2001);
       assertThat(cluster.read(lagging)).isEqualTo(2001);

@@ -143,7 +143,8 @@ public sealed interface AuditEvent extends Event, Command {
 
     @Override
     public byte[] facts() {
-      return Fields.putNumbers(ByteBuffer.allocate(1 + Fields.size(entries)).put((byte) records.code()), entries).array();
+      return Fields.putNumbers(ByteBuffer.allocate(1 + Fields.size(entries)).put((byte) records.code()), entries)
+          .array();
     }
 
     @Override

@@ -62,7 +62,9 @@ public final class ProposalReader {
       byte[] stored = payload.getPayload().toByteArray();
       require(Payload.isWellFormed(stored, payload.getSize()));
       payloads.add(new EncryptedPayload(
-          new PayloadInfo(PayloadType.of(last), payload.getSize(), exactly(payload.getCommitment(), PayloadInfo.COMMITMENT)), stored));
+          new PayloadInfo(PayloadType.of(last), payload.getSize(),
+              exactly(payload.getCommitment(), PayloadInfo.COMMITMENT)),
+          stored));
     }
     return new EncryptedCommand(command, blinded(in.getStream()), in.getKeyEpoch(), List.copyOf(in.getScopesList()),
         List.copyOf(payloads));

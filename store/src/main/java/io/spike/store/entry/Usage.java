@@ -17,11 +17,13 @@ public record Usage(long secrets, long versions, long bytes, long policies) {
   private static final int FORMAT = 1;
 
   public Usage plus(Usage other) {
-    return new Usage(secrets + other.secrets, versions + other.versions, bytes + other.bytes, policies + other.policies);
+    return new Usage(secrets + other.secrets, versions + other.versions, bytes + other.bytes,
+        policies + other.policies);
   }
 
   public Usage minus(Usage other) {
-    return new Usage(secrets - other.secrets, versions - other.versions, bytes - other.bytes, policies - other.policies);
+    return new Usage(secrets - other.secrets, versions - other.versions, bytes - other.bytes,
+        policies - other.policies);
   }
 
   /** The stream name of a tenant's usage head, which is stored in the system tenant. */

@@ -60,7 +60,8 @@ public record AuditFilter(@Nullable Integer tenant, String actor, String path, S
         && (tenant == null || tenant == record.tenant() || isTarget(record, tenants))
         && (actor.isEmpty() || access.isBy(actor)) && (path.isEmpty() || path.equals(access.path()))
         && access.path().startsWith(prefix) && (node.isEmpty() || node.equals(record.node()))
-        && access.last() >= since && (until == 0 || access.last() < until) && (login == null || login.test(access.login()));
+        && access.last() >= since && (until == 0 || access.last() < until)
+        && (login == null || login.test(access.login()));
   }
 
   private boolean isTarget(IndexedRecord record, TenantNames tenants) {

@@ -60,7 +60,8 @@ final class EntryRecords {
     Optional<byte[]> descriptor = stored.stored(PayloadType.DESCRIPTOR);
     return descriptor.isEmpty()
         ? List.of()
-        : List.of(fromDescriptor(entry.header(), entry.event(), open.decryptor().descriptor(entry.header(), descriptor.get())));
+        : List.of(fromDescriptor(entry.header(), entry.event(),
+            open.decryptor().descriptor(entry.header(), descriptor.get())));
   }
 
   private List<IndexedRecord> accessRecords(Header header, AuditEvent.AccessRecorded event, byte[] stored)
@@ -70,7 +71,8 @@ final class EntryRecords {
     for (int i = 0; i < frame.records().size(); i++) {
       if (!frame.isFolded(i)) {
         AccessRecord record = AccessRecord.decode(frame.records().get(i));
-        records.add(new IndexedRecord(new IndexedRecord.Position(record.last(), header.sequence(), i), header.tenant(), event.node(),
+        records.add(new IndexedRecord(new IndexedRecord.Position(record.last(), header.sequence(), i), header.tenant(),
+            event.node(),
             record, targetOfPath(header, record), header.tenant()));
       }
     }
@@ -110,7 +112,9 @@ final class EntryRecords {
     Optional<String> inside = switch (header.kind().subject()) {
       case SECRET, SCOPE -> Optional.of(recordedPath);
       // Tenant-wide metadata is authorized, and denied, by the reserved path that represents all secrets.
-      case NOTE -> recordedPath.equals(MetadataFields.ALL) ? Optional.of(ReservedPaths.SECRETS) : MetadataFields.path(recordedPath);
+      case NOTE -> recordedPath.equals(MetadataFields.ALL)
+          ? Optional.of(ReservedPaths.SECRETS)
+          : MetadataFields.path(recordedPath);
       default -> denied ? Optional.of(recordedPath) : Optional.empty();
     };
     return inside.map(path -> new TenantPath(open.tenants().name(header.tenant()).orElse(""), path).full())

@@ -106,7 +106,8 @@ public final class IndexReader {
     return new AuditFilter(null, "", "", "", "", "", "", "", "", since, 0, 0, 0);
   }
 
-  private IndexedRecord.@Nullable Position scan(Optional<Lane> lane, AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
+  private IndexedRecord.@Nullable Position scan(Optional<Lane> lane, AuditFilter filter,
+      IndexedRecord.@Nullable Position after, int limit,
       Predicate<IndexedRecord> visitor) {
     IndexedRecord.Position last = after;
     for (int scanned = 0; scanned < limit;) {
@@ -130,7 +131,8 @@ public final class IndexReader {
   }
 
   /** Each tenant blinds a request id differently, so one lane for each is merged. */
-  private IndexedRecord.@Nullable Position ofRequest(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit,
+  private IndexedRecord.@Nullable Position ofRequest(AuditFilter filter, IndexedRecord.@Nullable Position after,
+      int limit,
       Predicate<IndexedRecord> visitor) {
     List<IndexedRecord.Position> positions = new ArrayList<>();
     IndexedRecord.Position end = null;
@@ -263,7 +265,8 @@ public final class IndexReader {
     blocks.forEach((key, ordinals) -> {
       byte[] row = stored.next();
       if (row != null) {
-        decrypt(key.array(), row, ordinals::contains).forEach(record -> found.put(record.position().timeless(), record));
+        decrypt(key.array(), row, ordinals::contains)
+            .forEach(record -> found.put(record.position().timeless(), record));
       }
     });
     return positions.stream().flatMap(position -> Stream.ofNullable(found.get(position.timeless()))).toList();
@@ -291,7 +294,8 @@ public final class IndexReader {
    */
   public Uses uses(AuditFilter filter, IndexedRecord.@Nullable Position after, int limit) {
     if (after == null && !filter.path().isEmpty()) {
-      List<SummedUse> all = usesOf(filter.path()).stream().filter(use -> use.newest().position().time() >= filter.since())
+      List<SummedUse> all = usesOf(filter.path()).stream()
+          .filter(use -> use.newest().position().time() >= filter.since())
           .filter(use -> filter.until() == 0 || use.first() < filter.until()).toList();
       if (all.stream().allMatch(use -> use.first() >= filter.since()
           && (filter.until() == 0 || use.newest().position().time() < filter.until()))) {

@@ -12,7 +12,8 @@ import java.util.Comparator;
  *     name; otherwise empty
  * @param policyOwner number of the tenant whose policy allowed it; {@code tenant} if no policy did
  */
-public record IndexedRecord(Position position, int tenant, String node, AccessRecord access, String target, int policyOwner) {
+public record IndexedRecord(Position position, int tenant, String node, AccessRecord access, String target,
+    int policyOwner) {
 
   /** A record about its own tenant. */
   public IndexedRecord(Position position, int tenant, String node, AccessRecord access) {
@@ -67,9 +68,12 @@ public record IndexedRecord(Position position, int tenant, String node, AccessRe
 
   /** This record with the request ID that it was found by; an ordinary entry stores only the blinded ID. */
   IndexedRecord ofRequest(String id) {
-    return new IndexedRecord(position, tenant, node, new AccessRecord(access.actor(), access.operation(), access.path(), access.policy(),
-        access.address(), id, access.time(), access.outcome(), access.version(), access.count(), access.last(), access.presenter(),
-        access.login()), target,
+    return new IndexedRecord(position, tenant, node,
+        new AccessRecord(access.actor(), access.operation(), access.path(), access.policy(),
+            access.address(), id, access.time(), access.outcome(), access.version(), access.count(), access.last(),
+            access.presenter(),
+            access.login()),
+        target,
         policyOwner);
   }
 

@@ -27,11 +27,13 @@ record MissingRecords(long first, long last) {
   IndexedRecord record(Header header, AuditEvent.AccessRecorded event) {
     int behind = Math.toIntExact(event.last() - event.first() + 1);
     int count = (int) Math.min(Integer.MAX_VALUE, last - first + 1);
-    AccessRecord what = new AccessRecord("", IndexedRecord.GAP, "answers " + first + " to " + last + " of " + event.node(),
+    AccessRecord what = new AccessRecord("", IndexedRecord.GAP,
+        "answers " + first + " to " + last + " of " + event.node(),
         "",
         "",
         "", header.logTime(), IndexedRecord.MISSING, 0, count, header.logTime());
-    return new IndexedRecord(new IndexedRecord.Position(header.logTime(), header.sequence(), behind), header.tenant(), event.node(),
+    return new IndexedRecord(new IndexedRecord.Position(header.logTime(), header.sequence(), behind), header.tenant(),
+        event.node(),
         what);
   }
 }

@@ -95,8 +95,9 @@ final class RecordBlock {
         int ordinal = first(key) + i;
         if (selected.test(ordinal)) {
           AccessRecord what = AccessRecord.decode(content);
-          records.add(new IndexedRecord(new IndexedRecord.Position(what.last(), sequence(key), ordinal), tenant, node, what,
-              new String(target, UTF_8), policyOwner));
+          records.add(
+              new IndexedRecord(new IndexedRecord.Position(what.last(), sequence(key), ordinal), tenant, node, what,
+                  new String(target, UTF_8), policyOwner));
         }
       }
     }

@@ -169,7 +169,8 @@ final class Applier {
       byte[] limited = inside.get(Family.HEADS,
           Keys.head(proposal.tenant(), Subject.SCOPE, ScopeHead.stream(scope)));
       if (refusal == null && limited != null) {
-        refusal = UsageLimits.refusal(scope, ScopeHead.decode(limited).limits(), usage(inside, proposal.tenant(), scope),
+        refusal = UsageLimits.refusal(scope, ScopeHead.decode(limited).limits(),
+            usage(inside, proposal.tenant(), scope),
             change, value);
       }
     }
@@ -314,7 +315,8 @@ final class Applier {
         command.payloads().stream().map(EncryptedPayload::info).toList());
     Entry entry = new Entry(header, event);
     byte[] stored = EntryCodec.encode(entry);
-    Evolver.Step step = Evolver.evolve(state, entry, stored, command.payloads(), command.command().reencryptedPayloads(), inside,
+    Evolver.Step step = Evolver.evolve(state, entry, stored, command.payloads(),
+        command.command().reencryptedPayloads(), inside,
         window);
     step.changes().forEach(inside::stage);
     inside.stage(Change.put(Family.ENTRIES, Keys.entry(sequence), stored));

@@ -46,7 +46,8 @@ record CommandView(LogState state, Transaction inside, Proposal proposal, Encryp
 
   @Override
   public List<WrappedKey> keys() {
-    return command.payload(PayloadType.KEYS).map(part -> keys(part.info().commitment(), part.stored())).orElse(List.of());
+    return command.payload(PayloadType.KEYS).map(part -> keys(part.info().commitment(), part.stored()))
+        .orElse(List.of());
   }
 
   @Override
@@ -82,7 +83,8 @@ record CommandView(LogState state, Transaction inside, Proposal proposal, Encryp
   @Override
   public Optional<List<WrappedKey>> keys(long entry) {
     return Optional.ofNullable(inside.get(Family.KEYS, Keys.payload(entry, PayloadType.KEYS))).map(
-        stored -> keys(entry(entry).orElseThrow().header().payload(PayloadType.KEYS).orElseThrow().commitment(), stored));
+        stored -> keys(entry(entry).orElseThrow().header().payload(PayloadType.KEYS).orElseThrow().commitment(),
+            stored));
   }
 
   private static List<WrappedKey> keys(byte[] commitment, byte[] stored) {

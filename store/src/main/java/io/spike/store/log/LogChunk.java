@@ -38,7 +38,8 @@ public record LogChunk(byte[] backup, long number, List<Change> rows, byte[] sta
       chunk.addRowsBuilder().setFamily(row.family().number()).setKey(UnsafeByteOperations.unsafeWrap(row.key()))
           .setValue(value == null ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(value));
     }
-    return io.spike.store.proto.Proposal.newBuilder().setFormat(Proposal.FORMAT).setLogPart(chunk).build().toByteArray();
+    return io.spike.store.proto.Proposal.newBuilder().setFormat(Proposal.FORMAT).setLogPart(chunk).build()
+        .toByteArray();
   }
 
   /** Reads what {@link #encode} wrote; empty for other proposals and for malformed bytes. Never throws. */

@@ -97,7 +97,8 @@ public abstract class LogReads {
 
   /** One stored payload; empty if it was removed or never existed. */
   public Optional<byte[]> payload(long sequence, PayloadType type) {
-    return Optional.ofNullable(rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.payload(sequence, type)));
+    return Optional
+        .ofNullable(rows.get(type == PayloadType.KEYS ? Family.KEYS : Family.PAYLOADS, Keys.payload(sequence, type)));
   }
 
   /** The Merkle tree over all entries of {@link #state()}; entry n is leaf n - 1. Usable while the log grows. */

@@ -33,9 +33,11 @@ public final class UsagePreview {
         if (!(command.command().decide(view) instanceof Decision.Accepted accepted)) {
           return Optional.empty();
         }
-        changes.add(accepted.event().usageChange(command.payload(PayloadType.VALUE).map(payload -> payload.info().size()).orElse(0),
+        changes.add(accepted.event().usageChange(
+            command.payload(PayloadType.VALUE).map(payload -> payload.info().size()).orElse(0),
             view.head(),
-            sequence -> log.requireEntry(sequence).header().payload(PayloadType.VALUE).map(PayloadInfo::size).orElse(0)));
+            sequence -> log.requireEntry(sequence).header().payload(PayloadType.VALUE).map(PayloadInfo::size)
+                .orElse(0)));
       }
       return Optional.of(changes);
     });

@@ -21,10 +21,12 @@ public final class ActivePolicies {
   private final Map<Integer, PolicySet> sets = new ConcurrentHashMap<>();
   private final AtomicReferenceArray<CachedDecision> cache = new AtomicReferenceArray<>(CACHE_SIZE);
 
-  private record CachedDecision(Object by, String caller, String path, Permission permission, Optional<ActivePolicy> outcome) {
+  private record CachedDecision(Object by, String caller, String path, Permission permission,
+      Optional<ActivePolicy> outcome) {
 
     private boolean matches(PolicySet set, String otherCaller, String otherPath, Permission otherPermission) {
-      return by == set.identity() && permission == otherPermission && caller.equals(otherCaller) && path.equals(otherPath);
+      return by == set.identity() && permission == otherPermission && caller.equals(otherCaller)
+          && path.equals(otherPath);
     }
   }
 

@@ -89,7 +89,8 @@ final class PatternSteps {
   /** Adds the states for {@code tree} followed by {@code next}, and returns the start state. */
   private int add(PatternTree tree, int next) throws UnsupportedPatternException {
     return switch (tree) {
-      case PatternTree.One(String atom) -> add(new Step(Op.CONSUME, next, 0, atoms.computeIfAbsent(atom, this::accepted)));
+      case PatternTree.One(String atom) ->
+        add(new Step(Op.CONSUME, next, 0, atoms.computeIfAbsent(atom, this::accepted)));
       case PatternTree.Edge(boolean end) -> add(new Step(end ? Op.END : Op.BEGIN, next, 0, NOTHING));
       case PatternTree.All(List<PatternTree> parts) -> {
         int first = next;

@@ -39,7 +39,8 @@ sealed interface PatternTree {
     return test.test(this) || switch (this) {
       case All(List<PatternTree> parts) ->
         !parts.isEmpty() && (atEnd ? parts.getLast() : parts.getFirst()).isBoundedBy(atEnd, test);
-      case Any(List<PatternTree> alternatives) -> alternatives.stream().allMatch(alternative -> alternative.isBoundedBy(atEnd, test));
+      case Any(List<PatternTree> alternatives) ->
+        alternatives.stream().allMatch(alternative -> alternative.isBoundedBy(atEnd, test));
       case Repeated(PatternTree part, int min, int _) -> min > 0 && part.isBoundedBy(atEnd, test);
       case One _,Edge _,Unsupported _ -> false;
     };

@@ -53,7 +53,9 @@ public final class SpiffeIdPatterns {
       }
       case PatternTree.Any(List<PatternTree> alternatives) -> {
         int length = schemeLength(alternatives.getFirst(), before);
-        yield alternatives.stream().skip(1).allMatch(alternative -> schemeLength(alternative, before) == length) ? length : MISMATCH;
+        yield alternatives.stream().skip(1).allMatch(alternative -> schemeLength(alternative, before) == length)
+            ? length
+            : MISMATCH;
       }
       case PatternTree.Repeated(PatternTree part, int min, int _) -> {
         int length = before;

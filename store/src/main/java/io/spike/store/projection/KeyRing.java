@@ -324,7 +324,8 @@ public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoC
 
   private static List<WrappedKey> keys(Header header, byte[] storedKeys) throws DecryptionException {
     PayloadInfo info = header.payload(PayloadType.KEYS)
-        .orElseThrow(() -> new DecryptionException("entry " + header.sequence() + " has no payload " + PayloadType.KEYS));
+        .orElseThrow(
+            () -> new DecryptionException("entry " + header.sequence() + " has no payload " + PayloadType.KEYS));
     return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, info.commitment(), storedKeys));
   }
 

@@ -155,7 +155,8 @@ public final class KnownPaths extends KeyedProjection {
     distribute(runs.length, () -> {
       PayloadCipher own = new PayloadCipher();
       return run -> runs[run] = read(
-          Arrays.copyOfRange(firstEntries, run * PathRun.MAX, Math.min(firstEntries.length, (run + 1) * PathRun.MAX)), own);
+          Arrays.copyOfRange(firstEntries, run * PathRun.MAX, Math.min(firstEntries.length, (run + 1) * PathRun.MAX)),
+          own);
     });
     return runs;
   }
@@ -163,8 +164,10 @@ public final class KnownPaths extends KeyedProjection {
   /** Sequences of the first entries, ascending. */
   private long[] firstEntries(List<Integer> known, long upTo) {
     long[][] found = new long[known.size() * LogStore.PARTITIONS][];
-    distribute(found.length, () -> partition -> found[partition] = firstEntries(known.get(partition / LogStore.PARTITIONS), partition % LogStore.PARTITIONS,
-        upTo));
+    distribute(found.length,
+        () -> partition -> found[partition] = firstEntries(known.get(partition / LogStore.PARTITIONS),
+            partition % LogStore.PARTITIONS,
+            upTo));
     long[] all = new long[Arrays.stream(found).mapToInt(partition -> partition.length).sum()];
     int length = 0;
     for (long[] partition : found) {

@@ -157,7 +157,8 @@ public final class MetadataUsage extends KeyedProjection {
     synchronized Usage below(String prefix) {
       refresh();
       return sums.computeIfAbsent(prefix, _ -> byPath.tailMap(prefix).entrySet().stream()
-          .takeWhile(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue).reduce(Usage.NONE, Usage::plus));
+          .takeWhile(each -> each.getKey().startsWith(prefix)).map(Map.Entry::getValue)
+          .reduce(Usage.NONE, Usage::plus));
     }
 
     synchronized Usage at(String path) {
@@ -199,8 +200,9 @@ public final class MetadataUsage extends KeyedProjection {
         if (path.isPresent() && own.isPresent()) {
           Blinded secret = own.get().stream(Subject.SECRET, path.get());
           metadataStreams.put(secret, stream);
-          set(path.get(), usage(bytes(MetadataFields.decode(decryptor.value(header, payload(sequence, PayloadType.VALUE)))),
-              log.hasValue(tenant, secret)));
+          set(path.get(),
+              usage(bytes(MetadataFields.decode(decryptor.value(header, payload(sequence, PayloadType.VALUE)))),
+                  log.hasValue(tenant, secret)));
         }
       } catch (DecryptionException e) {
         if (!keys.isClosed(tenant) && keys.of(tenant).isPresent()) {

@@ -1,6 +1,5 @@
 package io.spike.store.proposal;
 
-
 import io.spike.store.crypto.KeyWrapping;
 import io.spike.store.crypto.PayloadCipher;
 import io.spike.store.crypto.RootKey;
@@ -61,8 +60,9 @@ public final class Encrypter {
         () -> stream(keys, kind.subject(), kind.subject() == Subject.AUDIT ? caller.spiffeId() : mutation.path()));
     Envelope envelope = new Envelope(root, keys, stream, kind, request, ordinal, new PayloadCipher());
     List<EncryptedPayload> payloads = new ArrayList<>();
-    payloads.add(envelope.encrypted(Envelope.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
-        .setReason(mutation.reason())));
+    payloads
+        .add(envelope.encrypted(Envelope.descriptor(caller).setPath(mutation.path()).setOperation(mutation.operation())
+            .setReason(mutation.reason())));
     if (kind.content() == Content.VALUE || kind.content() == Content.VALUE_IF_ANY && mutation.content().length > 0) {
       payloads.add(envelope.value(mutation.content()));
     }

@@ -81,7 +81,8 @@ public record Proposal(int tenant, Blinded actor, Blinded request, long validUnt
         .setStream(wrap(encrypted.stream.bytes())).setKeyEpoch(encrypted.keyEpoch).addAllScopes(encrypted.scopes);
     for (EncryptedPayload payload : encrypted.payloads) {
       out.addParts(io.spike.store.proto.Part.newBuilder().setNumber(payload.info.type().code())
-          .setSize(payload.info.size()).setCommitment(wrap(payload.info.commitment())).setPayload(wrap(payload.stored)));
+          .setSize(payload.info.size()).setCommitment(wrap(payload.info.commitment()))
+          .setPayload(wrap(payload.stored)));
     }
     encrypted.command.write(out);
     return out.build();

@@ -47,7 +47,8 @@ final class NativeLibrary {
       RocksDB.loadLibrary();
     } catch (IOException | LinkageError e) {
       throw new IOException(
-          "cannot load the RocksDB native library from " + directory + " (set " + DIRECTORY_VARIABLE + " to use another directory): "
+          "cannot load the RocksDB native library from " + directory + " (set " + DIRECTORY_VARIABLE
+              + " to use another directory): "
               + e.getMessage(),
           e);
     }

@@ -65,7 +65,8 @@ public sealed interface ScopeEvent extends Event, Command {
     @Override
     public Decision decide(LogView log) {
       return Decision.accept(this, log.tenant() != 0 && LIMITS.containsAll(changes.values().keySet())
-          && (log.head() != null || scope == 1 || log.head(Subject.USE, Usage.stream(log.tenant(), scope - 1)) != null));
+          && (log.head() != null || scope == 1
+              || log.head(Subject.USE, Usage.stream(log.tenant(), scope - 1)) != null));
     }
 
     @Override

@@ -43,7 +43,8 @@ public final class Scrub {
    * @throws IllegalStateException if the snapshot was closed
    * @throws java.io.UncheckedIOException if the store cannot be read, which is also a finding
    */
-  public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Throttle throttle) throws InterruptedException {
+  public static Optional<RowDigest> hash(FrozenRows rows, ScrubRange range, Throttle throttle)
+      throws InterruptedException {
     return new Scrub(rows, range, throttle).run();
   }
 

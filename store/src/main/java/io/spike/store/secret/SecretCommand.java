@@ -226,7 +226,8 @@ public sealed interface SecretCommand extends Command {
 
     @Override
     public RequestFingerprint fingerprint() {
-      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(), OptionalLong.of(expectedVersion));
+      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(),
+          OptionalLong.of(expectedVersion));
     }
 
     @Override
@@ -262,7 +263,8 @@ public sealed interface SecretCommand extends Command {
 
     @Override
     public RequestFingerprint fingerprint() {
-      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(), OptionalLong.of(expectedHighest));
+      return new RequestFingerprint(then.fingerprint().kind(), then.fingerprint().numbers(),
+          OptionalLong.of(expectedHighest));
     }
 
     @Override

@@ -131,7 +131,8 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
 
   /** This record with another cipher key current since the entry at {@code sequence}. */
   private Tenant withCipherKey(int epoch, long sequence) {
-    return new Tenant(number, created, authorization, keyEpoch, epoch, named, sequence, rotated, reencrypted, lifecycle);
+    return new Tenant(number, created, authorization, keyEpoch, epoch, named, sequence, rotated, reencrypted,
+        lifecycle);
   }
 
   /** This record with all payloads up to {@code upTo} under the current key, by the entry at {@code sequence}. */
@@ -156,7 +157,8 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
    */
   private Tenant withChanges(TenantSettings changes, boolean isDescribed, long sequence) {
     return new Tenant(number, created, sequence, keyEpoch, cipherEpoch, named, sequence, rotated, reencrypted,
-        new Lifecycle(lifecycle.settings.with(changes), isDescribed ? sequence : lifecycle.described, lifecycle.erased, lifecycle.cleared,
+        new Lifecycle(lifecycle.settings.with(changes), isDescribed ? sequence : lifecycle.described, lifecycle.erased,
+            lifecycle.cleared,
             lifecycle.certified, lifecycle.holders));
   }
 
@@ -170,7 +172,8 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
   private Tenant withHolders(Holders holders) {
     return new Tenant(number, created, authorization, keyEpoch, cipherEpoch, named, holders.since, rotated,
         reencrypted,
-        new Lifecycle(lifecycle.settings, lifecycle.described, lifecycle.erased, lifecycle.cleared, lifecycle.certified, holders));
+        new Lifecycle(lifecycle.settings, lifecycle.described, lifecycle.erased, lifecycle.cleared, lifecycle.certified,
+            holders));
   }
 
   /** This record with its erasure progress as of the entry at {@code sequence}. */
@@ -203,14 +206,16 @@ public record Tenant(int number, long created, long authorization, int keyEpoch,
         ? FORMAT_HELD
         : !lifecycle.equals(Lifecycle.UNTOUCHED) ? FORMAT_LIFECYCLE : rotated != 0 ? FORMAT_ROTATED : FORMAT;
     ByteBuffer out = ByteBuffer.allocate(2 + 4 + 1 + 8 + 8 + 4 + 4 + 8 + 8 + (format >= FORMAT_ROTATED ? 8 + 8 : 0)
-        + (format >= FORMAT_LIFECYCLE ? 8 * 4 + lifecycle.settings.size() : 0) + (format >= FORMAT_HELD ? 8 + 1 + 1 : 0));
+        + (format >= FORMAT_LIFECYCLE ? 8 * 4 + lifecycle.settings.size() : 0)
+        + (format >= FORMAT_HELD ? 8 + 1 + 1 : 0));
     out.putShort((short) format).putInt(number).put((byte) state().code).putLong(created).putLong(authorization)
         .putInt(keyEpoch).putInt(cipherEpoch).putLong(named).putLong(last);
     if (format >= FORMAT_ROTATED) {
       out.putLong(rotated).putLong(reencrypted);
     }
     if (format >= FORMAT_LIFECYCLE) {
-      lifecycle.settings.put(out.putLong(lifecycle.described).putLong(lifecycle.erased).putLong(lifecycle.cleared).putLong(lifecycle.certified));
+      lifecycle.settings.put(out.putLong(lifecycle.described).putLong(lifecycle.erased).putLong(lifecycle.cleared)
+          .putLong(lifecycle.certified));
     }
     if (format >= FORMAT_HELD) {
       out.putLong(lifecycle.holders.since).put((byte) lifecycle.holders.shares).put((byte) lifecycle.holders.threshold);

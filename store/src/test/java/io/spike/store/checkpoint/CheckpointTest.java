@@ -146,7 +146,8 @@ class CheckpointTest {
       f.accept(first);
       f.clock += CheckpointDecider.INTERVAL;
       assertThat(refused(f, first)).describedAs("not larger").isEqualTo(NOT_DUE);
-      assertThat(refused(f, validProposal(f))).describedAs("nothing but the first checkpoint is new").isEqualTo(NOT_DUE);
+      assertThat(refused(f, validProposal(f))).describedAs("nothing but the first checkpoint is new")
+          .isEqualTo(NOT_DUE);
       f.put(0, "a", "{}");
       f.accept(validProposal(f));
       f.put(0, "a", "{}");

@@ -76,7 +76,8 @@ class CipherKeysTest {
       assertThat(Crypto.decrypt(second, new byte[0], keys.encrypt(new byte[]{8}), 0)).containsExactly(8);
       assertThat(keys.decrypt(old, 0)).hasValue(new byte[]{7});
       keys.addOwn(2, first.duplicate());
-      assertThat(Crypto.decrypt(second, new byte[0], keys.encrypt(new byte[]{9}), 0)).as("an existing epoch is not replaced")
+      assertThat(Crypto.decrypt(second, new byte[0], keys.encrypt(new byte[]{9}), 0))
+          .as("an existing epoch is not replaced")
           .containsExactly(9);
     }
   }

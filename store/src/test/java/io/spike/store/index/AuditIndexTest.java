@@ -145,7 +145,8 @@ class AuditIndexTest {
     assertThat(query(filter(null, "", "tenants/pepsi/db/creds", ""))).containsExactly(
         "secret put tenants/pepsi/db/creds 0", "secret put tenants/pepsi/db/creds 1",
         "secret get tenants/pepsi/db/creds 1");
-    assertThat(query(filter(null, "", "", "tenants/pepsi/db/o"))).containsExactly("secret get tenants/pepsi/db/other 1");
+    assertThat(query(filter(null, "", "", "tenants/pepsi/db/o")))
+        .containsExactly("secret get tenants/pepsi/db/other 1");
     for (String spanningTenants : List.of("tenants/", "tenants/pe")) {
       assertThat(query(filter(null, "", "", spanningTenants))).hasSize(4);
     }

@@ -53,7 +53,8 @@ class CrashRecoveryIT {
   void everyCrashImageRecoversToLiveState(long seed) throws IOException {
     Map<Long, byte[]> roots = new HashMap<>(Map.of(-1L, LogState.EMPTY.root()));
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
-        CrashingReplica crashing = new CrashingReplica(directory.resolve("node"), directory.resolve("images"), new Random(seed))) {
+        CrashingReplica crashing = new CrashingReplica(directory.resolve("node"), directory.resolve("images"),
+            new Random(seed))) {
       live.createTenant("pepsi");
       Random random = new Random(seed);
       for (int i = 0; i < ENTRIES; i++) {
@@ -118,12 +119,14 @@ class CrashRecoveryIT {
       }
     }
     try (Stream<Path> left = Files.list(killed.image)) {
-      assertThat(left.map(path -> path.getFileName().toString())).as(description).isSubsetOf("store", "snapshots", "tmp");
+      assertThat(left.map(path -> path.getFileName().toString())).as(description).isSubsetOf("store", "snapshots",
+          "tmp");
     }
   }
 
   private static String value(EventStore store, int tenant, String path) {
-    return store.secrets().find(tenant, path).flatMap(s -> s.live(0)).flatMap(store.secrets()::value).map(String::new).orElse("");
+    return store.secrets().find(tenant, path).flatMap(s -> s.live(0)).flatMap(store.secrets()::value).map(String::new)
+        .orElse("");
   }
 
   @Test

@@ -42,7 +42,8 @@ class FeatureLevelTest {
       assertThat(after.event()).isEqualTo(new AuditEvent.AccessDenied("nexus-2", 1, 5, 6));
       assertThat(before.header().kind().label()).isEqualTo(after.header().kind().label());
       long size = f.store.state().sequence();
-      assertThat(LongStream.rangeClosed(1, size).mapToObj(at -> f.store.history().descriptor(at))).allMatch(d -> d.isPresent());
+      assertThat(LongStream.rangeClosed(1, size).mapToObj(at -> f.store.history().descriptor(at)))
+          .allMatch(d -> d.isPresent());
     }
   }
 

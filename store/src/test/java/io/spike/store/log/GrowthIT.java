@@ -155,8 +155,9 @@ class GrowthIT {
     }
     Work shortLog = Optional.ofNullable(samples.get(SHORT)).orElseThrow();
     Work old = Optional.ofNullable(samples.get(LONG)).orElseThrow();
-    System.out.println("of " + SAMPLE_SIZE + " entries up to number " + SHORT + " " + shortLog + ", up to number " + LONG + " "
-        + old);
+    System.out.println(
+        "of " + SAMPLE_SIZE + " entries up to number " + SHORT + " " + shortLog + ", up to number " + LONG + " "
+            + old);
     assertThat((double) old.written).isLessThan(shortLog.written * TOLERANCE);
     assertThat((double) old.bytes).isLessThan(shortLog.bytes * TOLERANCE);
     assertThat((double) old.read).isLessThan(shortLog.read * TOLERANCE);

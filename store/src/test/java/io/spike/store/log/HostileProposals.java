@@ -246,8 +246,9 @@ final class HostileProposals implements AutoCloseable {
   private List<WrappedKey> rowOf(long sequence) {
     try {
       Header header = store.log().requireEntry(sequence).header();
-      return WrappedKey.decode(Payload.openClear(PayloadType.KEYS, header.payload(PayloadType.KEYS).orElseThrow().commitment(),
-          store.log().payload(sequence, PayloadType.KEYS).orElseThrow()));
+      return WrappedKey
+          .decode(Payload.openClear(PayloadType.KEYS, header.payload(PayloadType.KEYS).orElseThrow().commitment(),
+              store.log().payload(sequence, PayloadType.KEYS).orElseThrow()));
     } catch (DecryptionException e) {
       throw new AssertionError(e);
     }
@@ -283,7 +284,8 @@ final class HostileProposals implements AutoCloseable {
     int epoch = keyless
         ? 0
         : Optional.ofNullable(store.state().tenants().get(of.tenant())).map(Tenant::keyEpoch).orElse(1);
-    Payload.Context context = new Payload.Context(cluster().clusterId(), of.tenant(), stream, kind, PayloadType.DESCRIPTOR,
+    Payload.Context context = new Payload.Context(cluster().clusterId(), of.tenant(), stream, kind,
+        PayloadType.DESCRIPTOR,
         request, ordinal);
     List<EncryptedPayload> parts = new ArrayList<>();
     if (!keyless) {
@@ -296,8 +298,10 @@ final class HostileProposals implements AutoCloseable {
     }
     if (kind == EntryKind.SECRET_WRITTEN || kind == EntryKind.SECRET_IMPORTED || kind == EntryKind.POLICY_WRITTEN
         || kind == EntryKind.ACCESS_RECORDED || kind == EntryKind.NOTE_WRITTEN || kind == EntryKind.ISSUER_WRITTEN) {
-      parts.add(part(of, epoch, new Payload.Context(context.clusterId(), of.tenant(), stream, kind, PayloadType.VALUE, request,
-          ordinal), value()));
+      parts.add(part(of, epoch,
+          new Payload.Context(context.clusterId(), of.tenant(), stream, kind, PayloadType.VALUE, request,
+              ordinal),
+          value()));
     }
     List<WrappedKey> attached = keysFor(command);
     if (!attached.isEmpty()) {
@@ -402,7 +406,8 @@ final class HostileProposals implements AutoCloseable {
   private EncryptedPayload part(TenantKeys of, int epoch, Payload.Context context, byte[] content) {
     if (random.nextInt(3) == 0 || of.epoch() != epoch) {
       Payload garbage = garbage(context.type(), PayloadInfo.COMMITMENT, epoch);
-      return new EncryptedPayload(new PayloadInfo(context.type(), garbage.size(), garbage.commitment()), garbage.stored());
+      return new EncryptedPayload(new PayloadInfo(context.type(), garbage.size(), garbage.commitment()),
+          garbage.stored());
     }
     Payload encrypted = Payload.encrypt(of.payloadKey(context.kind().subject()), epoch, context, content);
     return new EncryptedPayload(new PayloadInfo(context.type(), encrypted.size(), encrypted.commitment()),

@@ -59,7 +59,8 @@ class Invariant03ReplayIT {
       assertThat(sealed.state().root()).isEqualTo(live.store.state().root());
       assertThat(sealed.state().position()).isEqualTo(live.store.state().position());
       live.unseal(sealed);
-      assertThat(sealed.secrets().paths("", sealed.state())).isEqualTo(live.store.secrets().paths("", live.store.state()));
+      assertThat(sealed.secrets().paths("", sealed.state()))
+          .isEqualTo(live.store.secrets().paths("", live.store.state()));
     }
   }
 

@@ -71,7 +71,8 @@ class Invariant04ExactlyOnceTest {
       assertThat(second.repeated()).isFalse();
       assertThat(second.sequence()).isGreaterThan(first.sequence());
       assertThat(f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}"))).sequence()).isEqualTo(first.sequence());
-      byte[] other = f.store.requests().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(), List.of(write("a", "{}")));
+      byte[] other = f.store.requests().encrypt(0, bob, "r", f.clock + MINUTE, f.store.state(),
+          List.of(write("a", "{}")));
       assertThat(refusal(f.apply(other).getFirst())).isEqualTo(new Refusal.RequestReused());
     }
   }

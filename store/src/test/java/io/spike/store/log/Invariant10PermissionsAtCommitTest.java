@@ -115,7 +115,8 @@ class Invariant10PermissionsAtCommitTest {
       assertThat(outcomes.get(1)).isInstanceOf(Outcome.Accepted.class);
       assertThat(outcomes.get(2)).isInstanceOf(Outcome.Accepted.class);
       assertThat(refusal(outcomes.get(3))).isEqualTo(new Refusal.StaleAuthorization());
-      assertThat(outcomes.get(4)).as("encrypted on a node where the creation had a lower sequence, so its authorization is stale")
+      assertThat(outcomes.get(4))
+          .as("encrypted on a node where the creation had a lower sequence, so its authorization is stale")
           .isInstanceOfSatisfying(Outcome.Refused.class,
               refused -> assertThat(refused.refusal()).isEqualTo(new Refusal.StaleAuthorization()));
       assertThat(sealed.state().sequence()).isEqualTo(before.sequence() + 2);
@@ -262,7 +263,8 @@ class Invariant10PermissionsAtCommitTest {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
       LogState before = f.store.state();
-      watch.set(step -> seen.add(f.store.policies().of(0).size() + " policies, permissions " + f.store.policies().isUnchangedSince(before)));
+      watch.set(step -> seen.add(
+          f.store.policies().of(0).size() + " policies, permissions " + f.store.policies().isUnchangedSince(before)));
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
       watch.set(DiskWatch.NONE);
       assertThat(seen).isNotEmpty().allMatch("0 policies, permissions false"::equals);
@@ -285,11 +287,13 @@ class Invariant10PermissionsAtCommitTest {
       assertThat(f.store.policies().isUnchangedSince(before, "tenants/pepsi/a")).isFalse();
 
       f.createTenant("new");
-      assertThat(f.store.policies().isUnchangedSince(before, "tenants/new/a")).as("authorized before the tenant existed")
+      assertThat(f.store.policies().isUnchangedSince(before, "tenants/new/a"))
+          .as("authorized before the tenant existed")
           .isFalse();
       LogState then = f.store.state();
       f.accept(f.encrypt(0, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text("alice", "a"))));
-      assertThat(f.store.policies().isUnchangedSince(then, "tenants/coke/a")).as("system policies apply to every tenant").isFalse();
+      assertThat(f.store.policies().isUnchangedSince(then, "tenants/coke/a"))
+          .as("system policies apply to every tenant").isFalse();
       f.store.unsealing().seal();
       assertThat(f.store.policies().isUnchangedSince(before, "tenants/coke/a")).isFalse();
     }

@@ -92,7 +92,8 @@ class RandomHistoryIT {
     }
   }
 
-  private static int applyRandomBatch(StoreFixture live, List<Integer> tenants, Random random, Map<String, String> written) {
+  private static int applyRandomBatch(StoreFixture live, List<Integer> tenants, Random random,
+      Map<String, String> written) {
     List<byte[]> proposals = new ArrayList<>();
     List<List<String>> writes = new ArrayList<>();
     List<Integer> proposalTenants = new ArrayList<>();
@@ -136,7 +137,8 @@ class RandomHistoryIT {
     return commands;
   }
 
-  private static void recordWrites(int tenant, List<String> writes, Outcome.Accepted accepted, Map<String, String> written) {
+  private static void recordWrites(int tenant, List<String> writes, Outcome.Accepted accepted,
+      Map<String, String> written) {
     for (int i = 0; i < writes.size(); i++) {
       if (!writes.get(i).isEmpty()) {
         String[] write = writes.get(i).split("\n", -1);

@@ -187,8 +187,9 @@ final class Scenario {
       parts.add(clear(PayloadType.KEYS, new byte[2]));
     }
     if (command instanceof TenantEvent.TenantCreated c) {
-      parts.add(clear(PayloadType.KEYS, WrappedKey.encode(TenantDecider.FIRST_KEYS.stream().map(type -> new WrappedKey(type,
-          c.number(), type == WrappedKey.Type.NAME ? 0 : 1, 1, new byte[60])).toList())));
+      parts.add(
+          clear(PayloadType.KEYS, WrappedKey.encode(TenantDecider.FIRST_KEYS.stream().map(type -> new WrappedKey(type,
+              c.number(), type == WrappedKey.Type.NAME ? 0 : 1, 1, new byte[60])).toList())));
     }
     if (command instanceof TenantEvent.CipherKeyImported c) {
       parts.add(clear(PayloadType.KEYS, WrappedKey.encode(

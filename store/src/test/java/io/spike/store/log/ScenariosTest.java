@@ -251,7 +251,8 @@ class ScenariosTest {
 
   @Test
   void malformedAccessRecordsAreRejected() {
-    for (AuditEvent.AccessRecorded wrong : List.of(accesses("n", 0, 1, 1), accesses("n", 1, 0, 1), accesses("n", 1, 2, 1),
+    for (AuditEvent.AccessRecorded wrong : List.of(accesses("n", 0, 1, 1), accesses("n", 1, 0, 1),
+        accesses("n", 1, 2, 1),
         accesses("", 1, 1, 1), new AuditEvent.AccessRecorded("n", 1, 1, 1, new byte[31]))) {
       given().when(wrong).thenRefused(new Refusal.Malformed());
     }
@@ -262,7 +263,8 @@ class ScenariosTest {
     AuditEvent accessRemoval = new AuditEvent.RecordsRemoved(Records.ANSWERS, List.of(5L));
     AuditEvent denials = new AuditEvent.RecordsRemoved(Records.DENIALS, List.of(6L));
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3), accesses("n", 5, 1, 3),
-        new AuditEvent.AccessDenied("n", 1, 5, 6)).later(100 * DAY).when(accessRemoval).thenRefused(new Refusal.NothingNew())
+        new AuditEvent.AccessDenied("n", 1, 5, 6)).later(100 * DAY).when(accessRemoval)
+        .thenRefused(new Refusal.NothingNew())
         .when(new AuditEvent.RetentionChanged(-1, 0)).thenRefused(new Refusal.Malformed())
         .and(new AuditEvent.RetentionChanged(101, 200)).when(accessRemoval).thenRefused(new Refusal.NothingNew())
         .later(DAY).when(new AuditEvent.RecordsRemoved(Records.ANSWERS, List.of(6L)))
@@ -335,7 +337,8 @@ class ScenariosTest {
     EncryptedCommand created = first.commands().getFirst();
     EncryptedCommand foreign = new EncryptedCommand(created.command(), created.stream(), created.keyEpoch(), List.of(),
         List.of(created.payload(PayloadType.DESCRIPTOR).orElseThrow(),
-            second.commands().getFirst().payload(PayloadType.KEYS).orElseThrow(), created.payload(PayloadType.REQUEST).orElseThrow()));
+            second.commands().getFirst().payload(PayloadType.KEYS).orElseThrow(),
+            created.payload(PayloadType.REQUEST).orElseThrow()));
     scenario.propose(new Proposal(0, first.actor(), first.request(), first.validUntil(), first.tenantAuthorization(),
         first.systemAuthorization(), 1, List.of(foreign))).thenRefused(new Refusal.Malformed());
   }

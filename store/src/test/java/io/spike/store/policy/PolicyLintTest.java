@@ -112,7 +112,8 @@ class PolicyLintTest {
           for (String secretPath : secretPaths) {
             for (Permission permission : Permission.values()) {
               assertThat(others.allowing(caller, secretPath, permission).isEmpty()
-                  || ones.allowing(caller, secretPath, permission).isPresent()).as("%s %s", one.text(), other.text()).isTrue();
+                  || ones.allowing(caller, secretPath, permission).isPresent()).as("%s %s", one.text(), other.text())
+                  .isTrue();
             }
           }
         }

@@ -14,7 +14,8 @@ class PolicySetTest {
 
   private static final String ALICE = "spiffe://spike.ist/alice";
 
-  private static ActivePolicy policy(String name, String caller, String path, PatternForm form, Permission... permissions) {
+  private static ActivePolicy policy(String name, String caller, String path, PatternForm form,
+      Permission... permissions) {
     return new ActivePolicy(name, 1, 1, 1, 1, new PolicyText(caller, path, List.of(permissions), form));
   }
 
@@ -28,7 +29,8 @@ class PolicySetTest {
     for (Permission named : Permission.values()) {
       assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).allowing(ALICE, "a", requested).isPresent())
           .isEqualTo(
-              named == requested || named == Permission.SUPER || (named == Permission.WRITE && requested == Permission.PUT));
+              named == requested || named == Permission.SUPER
+                  || (named == Permission.WRITE && requested == Permission.PUT));
     }
     assertThat(PolicySet.of("", List.of()).allowing(ALICE, "a", requested)).isEmpty();
   }
@@ -137,7 +139,8 @@ class PolicySetTest {
             .filter(p -> p.permits(requested) && p.matches(caller, root + inner, inner)).toList();
         assertThat(set.allowing(caller, root + inner, requested).isPresent()).isEqualTo(!expected.isEmpty());
         set.allowing(caller, root + inner, requested).ifPresent(found -> assertThat(expected).contains(found));
-        assertThat(set.allowing(caller, root + inner, requested)).isEqualTo(set.allowing(caller, root + inner, requested));
+        assertThat(set.allowing(caller, root + inner, requested))
+            .isEqualTo(set.allowing(caller, root + inner, requested));
         allowed += expected.isEmpty() ? 0 : 1;
       }
     }
@@ -156,7 +159,8 @@ class PolicySetTest {
     assertThat(policies.allowing(ALICE, "a", 0, Permission.READ)).isEmpty();
     policies.set(0, policies.of(0, "").with(policy("q", "alice", "^b$", PatternForm.FULL, Permission.READ)));
     assertThat(policies.allowing(ALICE, "b", 0, Permission.READ)).isPresent();
-    assertThat(policies.allowing(ALICE, "b" + "b".repeat(500), 0, Permission.READ)).as("longer than any valid path").isEmpty();
+    assertThat(policies.allowing(ALICE, "b" + "b".repeat(500), 0, Permission.READ)).as("longer than any valid path")
+        .isEmpty();
   }
 
   @Test

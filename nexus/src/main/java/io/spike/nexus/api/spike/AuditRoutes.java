@@ -22,7 +22,8 @@ public final class AuditRoutes {
 
   public static List<SpikeRoute<?>> of(Entries entries, LogProofs proofs) {
     return List.of(
-        route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request)).validatedBy(AuditRoutes::validationError)
+        route(AuditEndpoints.AUDIT_LOG, (call, request) -> log(entries, call, request))
+            .validatedBy(AuditRoutes::validationError)
             .inEveryState(),
         route(AuditEndpoints.AUDIT_CHECKPOINT, (_, _) -> proofs.checkpoint()).inEveryState(),
         route(AuditEndpoints.AUDIT_KEY, (_, _) -> proofs.key().map(key -> key + "\n")).inEveryState(),
@@ -32,7 +33,8 @@ public final class AuditRoutes {
             (call, request) -> proofs.span(call, request.first(), request.last(), request.support()))
             .validatedBy(AuditRoutes::validationError),
         route(AuditEndpoints.AUDIT_CONSISTENCY,
-            (call, request) -> proofs.consistency(call, request.size(), request.to())).validatedBy(AuditRoutes::validationError)
+            (call, request) -> proofs.consistency(call, request.size(), request.to()))
+            .validatedBy(AuditRoutes::validationError)
             .inEveryState());
   }
 

@@ -55,13 +55,16 @@ public final class AuditTrailRoutes {
       RecordRetention retention) {
     AuditTrailRoutes routes = new AuditTrailRoutes(tenants, retention);
     return List.of(
-        route(AuditEndpoints.AUDIT_QUERY, trail::query).auditedAs(AuditTrailRoutes::subject).validatedBy(QueryRules::validationError),
+        route(AuditEndpoints.AUDIT_QUERY, trail::query).auditedAs(AuditTrailRoutes::subject)
+            .validatedBy(QueryRules::validationError),
         route(AuditEndpoints.AUDIT_USES, uses::find)
-            .auditedAs(request -> subject(Routes.AUDIT_USES, request.path(), request.actor())).validatedBy(QueryRules::validationError),
+            .auditedAs(request -> subject(Routes.AUDIT_USES, request.path(), request.actor()))
+            .validatedBy(QueryRules::validationError),
         route(AuditEndpoints.AUDIT_WHO_CAN,
             (call, request) -> uses.whoCan(call, request.path(),
                 ACTIONS.getOrDefault(request.action(), Permission.READ)))
-            .auditedAs(request -> subject(Routes.AUDIT_WHO_CAN, request.path(), "")).validatedBy(AuditTrailRoutes::validationError),
+            .auditedAs(request -> subject(Routes.AUDIT_WHO_CAN, request.path(), ""))
+            .validatedBy(AuditTrailRoutes::validationError),
         route(AuditEndpoints.AUDIT_RECORDING, routes::recording).auditedAs(Recording::tenant)
             .validatedBy(request -> request.mode().isEmpty() || MODES.containsKey(request.mode())
                 ? null
@@ -111,7 +114,8 @@ public final class AuditTrailRoutes {
     Long answers = request.answers();
     Long denials = request.denials();
     if (answers != null || denials != null) {
-      result = retention.change(call, request.tenant(), answers == null ? result.value().accessDays() : answers.intValue(),
+      result = retention.change(call, request.tenant(),
+          answers == null ? result.value().accessDays() : answers.intValue(),
           denials == null ? result.value().denialDays() : denials.intValue());
     }
     return new Result<>(new Retention(request.tenant(), (long) result.value().accessDays(),

@@ -117,7 +117,8 @@ public final class CipherRoutes {
     byte[] plaintext = decrypted.value()
         .orElseThrow(() -> Failure.of(ErrorCode.API_INTERNAL_ERROR, DECRYPTION_FAILED));
     try {
-      return Responses.json(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(plaintext, null)), decrypted.position());
+      return Responses.json(CipherCodecs.DECRYPT_ANSWER.encode(new DecryptAnswer(plaintext, null)),
+          decrypted.position());
     } finally {
       Crypto.wipe(plaintext);
     }

@@ -37,7 +37,8 @@ final class CipherStreams {
 
   SpikeRoute<StreamingBody> encryption() {
     return SpikeRoute.streamed(CipherEndpoints.ENCRYPT_BYTES, ReservedPaths.CIPHER, this::encrypt)
-        .validatedBy(body -> contentLengthError(body, cipher.maxBytes(), CipherRoutes.plaintextTooLong(cipher.maxBytes())));
+        .validatedBy(
+            body -> contentLengthError(body, cipher.maxBytes(), CipherRoutes.plaintextTooLong(cipher.maxBytes())));
   }
 
   SpikeRoute<StreamingBody> decryption() {
@@ -99,7 +100,8 @@ final class CipherStreams {
     if (blob.length > MAX_BUFFERED_BYTES) {
       Result<Optional<Blob>> decrypted = cipher.decrypt(call, fullBody(blob, 1, body));
       return decrypted.value()
-          .map(large -> Responses.octets(new HttpResponse.Streamed(large.length(), large.bytes()), decrypted.position()))
+          .map(
+              large -> Responses.octets(new HttpResponse.Streamed(large.length(), large.bytes()), decrypted.position()))
           .orElseGet(CipherStreams::decryptionFailed);
     }
     call.bodyHasArrived();

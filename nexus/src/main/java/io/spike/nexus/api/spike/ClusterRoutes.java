@@ -32,7 +32,8 @@ public final class ClusterRoutes {
     Result<MembersAnswer> apply(Call call, String node) throws Exception;
   }
 
-  private static SpikeRoute<MemberRequest> change(Endpoint<MemberRequest, MembersAnswer> endpoint, MemberAction action) {
+  private static SpikeRoute<MemberRequest> change(Endpoint<MemberRequest, MembersAnswer> endpoint,
+      MemberAction action) {
     return route(endpoint, (call, request) -> action.apply(call, request.node()))
         .on(Routes.CLUSTER_MEMBERS).validatedBy(request -> validationError(endpoint, request));
   }
@@ -46,7 +47,8 @@ public final class ClusterRoutes {
 
   public static List<SpikeRoute<?>> of(NodeState node, ClusterReport cluster, Membership members) {
     return List.of(
-        route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.collect(), node.state().position())).inEveryState(),
+        route(OperatorEndpoints.CLUSTER, (_, _) -> new Result<>(cluster.collect(), node.state().position()))
+            .inEveryState(),
         route(OperatorEndpoints.MEMBERS,
             (_, _) -> new Result<>(new MembersAnswer(members.list(), null), node.state().position())).inEveryState(),
         change(OperatorEndpoints.ADD_MEMBER, members::add),

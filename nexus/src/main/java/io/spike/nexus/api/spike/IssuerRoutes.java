@@ -30,9 +30,11 @@ public final class IssuerRoutes {
         withNameChecks(route(AuthEndpoints.LIST_ISSUERS, (call, request) -> {
           Result<List<Issuer>> all = issuers.list(call, request.tenant());
           return new Result<>(withWarnings(issuers, all.value()), all.position());
-        })).validatedBy(request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
-        withNameChecks(route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
-            issuers.delete(call, request.tenant(), request.name())))));
+        })).validatedBy(
+            request -> request.name().isEmpty() ? validationError(request.tenant()) : "a list request has no name"),
+        withNameChecks(
+            route(AuthEndpoints.DELETE_ISSUER, (call, request) -> new Result<>(new IssuersAnswer(List.of(), null),
+                issuers.delete(call, request.tenant(), request.name())))));
   }
 
   private static SpikeRoute<PutIssuerRequest> withDefinitionChecks(SpikeRoute<PutIssuerRequest> route) {

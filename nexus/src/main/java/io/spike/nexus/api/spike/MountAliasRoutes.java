@@ -29,7 +29,8 @@ public final class MountAliasRoutes {
         route(MountEndpoints.LIST_MOUNTS,
             (call, request) -> aliases.list(call, request.tenant()).map(MountAliasRoutes::response))
             .on(request -> resource(request.tenant()))
-            .validatedBy(request -> request.path().isEmpty() ? validationError(request.tenant()) : "a list request has no path"),
+            .validatedBy(
+                request -> request.path().isEmpty() ? validationError(request.tenant()) : "a list request has no path"),
         route(MountEndpoints.DELETE_MOUNT,
             (call, request) -> new Result<>(new EmptyAnswer(null),
                 aliases.delete(call, request.tenant(), request.path())))

@@ -40,7 +40,8 @@ public final class PolicyCheckRoutes {
     return List.of(
         route(PolicyEndpoints.EXPLAIN, routes::explain).on(ReservedPaths.ACL).auditedAs(ExplainRequest::path)
             .validatedBy(PolicyCheckRoutes::validationError),
-        route(PolicyEndpoints.LINT, routes::lint).on(PolicyCheckRoutes::resource).validatedBy(PolicyCheckRoutes::validationError));
+        route(PolicyEndpoints.LINT, routes::lint).on(PolicyCheckRoutes::resource)
+            .validatedBy(PolicyCheckRoutes::validationError));
   }
 
   /** Linting a tenant's policies is authorized, and denials are recorded, in that tenant. */

@@ -46,7 +46,8 @@ public final class PolicyRoutes {
         rawRoute(PolicyEndpoints.DELETE_POLICY, routes::delete).on(ReservedPaths.ACL).auditedAs(PolicyIdRequest::id)
             .validatedBy(PolicyRoutes::validationError),
         route(PolicyEndpoints.LIST_POLICIES, routes::list).on(ReservedPaths.ACL),
-        route(PolicyEndpoints.POLICY_HISTORY, routes::history).on(ReservedPaths.ACL).auditedAs(PolicyHistoryRequest::name)
+        route(PolicyEndpoints.POLICY_HISTORY, routes::history).on(ReservedPaths.ACL)
+            .auditedAs(PolicyHistoryRequest::name)
             .validatedBy(PolicyRoutes::validationError));
   }
 

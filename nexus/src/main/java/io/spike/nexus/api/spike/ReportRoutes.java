@@ -59,7 +59,8 @@ public final class ReportRoutes {
   }
 
   private static @Nullable String validationError(SimulateRequest request) {
-    return request.policies().stream().filter(policy -> PolicyRoutes.draft(policy).validationError() != null).findFirst()
+    return request.policies().stream().filter(policy -> PolicyRoutes.draft(policy).validationError() != null)
+        .findFirst()
         .map(policy -> "policy '" + policy.name() + "': " + PolicyRoutes.draft(policy).validationError()).orElse(null);
   }
 

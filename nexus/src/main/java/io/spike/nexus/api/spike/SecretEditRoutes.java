@@ -69,7 +69,8 @@ public final class SecretEditRoutes {
       Result<Long> current = secrets.change(call, TenantPath.parse(request.path()), VersionSelection.CURRENT,
           new VersionChange(action, request.versions(), request.all(), request.cas()));
       return current.map(version -> new RemoveVersionsAnswer(version, null));
-    }).on(RemoveVersionsRequest::path).validatedBy(request -> SecretRoutes.validationError(request.path(), request.versions()));
+    }).on(RemoveVersionsRequest::path)
+        .validatedBy(request -> SecretRoutes.validationError(request.path(), request.versions()));
   }
 
   private static @Nullable String validationError(WriteSecretRequest request) {
@@ -108,7 +109,8 @@ public final class SecretEditRoutes {
       return response(call, path, writeAll(call, path, data.bytes(), request.cas()), members.keySet(), List.of());
     }
     Result<SecretService.Found> written = secrets.patch(call, path, VersionSelection.CURRENT,
-        json -> requireSizeLimit(RawJson.of(json).patched(data)), new RequestDigest().addText("merge").addAndWipe(data.bytes()),
+        json -> requireSizeLimit(RawJson.of(json).patched(data)),
+        new RequestDigest().addText("merge").addAndWipe(data.bytes()),
         request.cas());
     return response(call, path, written, null,
         members.entrySet().stream().filter(member -> member.getValue().isNull()).map(Map.Entry::getKey).toList());

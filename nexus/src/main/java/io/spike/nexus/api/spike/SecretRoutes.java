@@ -58,10 +58,13 @@ public final class SecretRoutes {
         routes.versions(SecretEndpoints.DELETE_SECRET, Action.DELETE),
         routes.versions(SecretEndpoints.UNDELETE_SECRET, Action.UNDELETE),
         routes.versions(SecretEndpoints.DESTROY_SECRET, Action.DESTROY),
-        rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path).validatedBy(SecretRoutes::validationError),
-        rawRoute(SecretEndpoints.READ_JSON, routes::readJson).on(GetSecretRequest::path).validatedBy(SecretRoutes::validationError),
+        rawRoute(SecretEndpoints.GET_SECRET, routes::get).on(GetSecretRequest::path)
+            .validatedBy(SecretRoutes::validationError),
+        rawRoute(SecretEndpoints.READ_JSON, routes::readJson).on(GetSecretRequest::path)
+            .validatedBy(SecretRoutes::validationError),
         route(SecretEndpoints.LIST_SECRETS, (call, _) -> routes.list(call)).on(ReservedPaths.SECRETS),
-        route(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path).validatedBy(SecretRoutes::validationError),
+        route(SecretEndpoints.METADATA, routes::metadata).on(GetSecretRequest::path)
+            .validatedBy(SecretRoutes::validationError),
         parsedRoute(SecretEndpoints.IMPORT_SECRET, ImportRequest::parse, routes::importVersion).on(ImportRequest::path)
             .validatedBy(ImportRequest::validationError));
   }

@@ -25,14 +25,16 @@ public final class TenantGrantRoutes {
     return List.of(
         route(TenantEndpoints.BREAK_GLASS,
             (call, request) -> response(
-                grants.grantAccess(call, request.name(), request.reason().strip(), Duration.ofSeconds(request.seconds()))))
+                grants.grantAccess(call, request.name(), request.reason().strip(),
+                    Duration.ofSeconds(request.seconds()))))
             .on(Routes.TENANTS).auditedAs(TenantGrantRequest::name).validatedBy(TenantGrantRoutes::validationError),
         route(TenantEndpoints.LIST_GRANTS, (call, request) -> response(grants.all(call, request.name())))
             .on(Routes.TENANTS).auditedAs(TenantGrantRequest::name));
   }
 
   private static @Nullable String validationError(TenantGrantRequest request) {
-    if (request.reason().isBlank() || request.reason().getBytes(StandardCharsets.UTF_8).length > Limits.MAX_PATH_BYTES) {
+    if (request.reason().isBlank()
+        || request.reason().getBytes(StandardCharsets.UTF_8).length > Limits.MAX_PATH_BYTES) {
       return "reason is required and must be at most " + Limits.MAX_PATH_BYTES + " bytes";
     }
     return request.seconds() < 0 || request.seconds() > OperatorGrants.MAX_DURATION.toSeconds()

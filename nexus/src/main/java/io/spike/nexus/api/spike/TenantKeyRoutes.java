@@ -37,7 +37,8 @@ public final class TenantKeyRoutes {
             .validatedBy(TenantKeyRoutes::shareSetError),
         route(TenantEndpoints.RETURN_TENANT_KEY, routes::returnKey).on(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
             .validatedBy(TenantKeyRoutes::validationError),
-        route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::submitShard).on(Routes.TENANTS).auditedAs(TenantKeyRequest::name)
+        route(TenantEndpoints.SUBMIT_TENANT_SHARD, routes::submitShard).on(Routes.TENANTS)
+            .auditedAs(TenantKeyRequest::name)
             .validatedBy(TenantKeyRoutes::shardError));
   }
 

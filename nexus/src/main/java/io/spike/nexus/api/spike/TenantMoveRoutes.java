@@ -80,7 +80,8 @@ public final class TenantMoveRoutes {
   }
 
   private Result<TenantImportAnswer> importChunk(Call call, TenantImportRequest request) throws Exception {
-    Result<TenantImport.Imported> result = imports.importChunk(call, Objects.requireNonNull(request.part()), request.logKey(),
+    Result<TenantImport.Imported> result = imports.importChunk(call, Objects.requireNonNull(request.part()),
+        request.logKey(),
         request.dryRun());
     TenantImport.Imported imported = result.value();
     Origin origin = imported.origin();

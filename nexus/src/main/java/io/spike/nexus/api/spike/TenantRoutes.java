@@ -71,7 +71,8 @@ public final class TenantRoutes {
         route(TenantEndpoints.LIST_TENANTS, (call, _) -> lifecycle.list(call).map(TenantRoutes::response)));
   }
 
-  private static SpikeRoute<TenantRequest> tenantRoute(Endpoint<TenantRequest, TenantAnswer> endpoint, TenantAction action) {
+  private static SpikeRoute<TenantRequest> tenantRoute(Endpoint<TenantRequest, TenantAnswer> endpoint,
+      TenantAction action) {
     return route(endpoint, (call, request) -> action.apply(call, request).map(tenant -> response(List.of(tenant))))
         .auditedAs(TenantRequest::name).validatedBy(TenantRoutes::validationError);
   }

@@ -43,9 +43,11 @@ public final class TypedSecretRoutes {
     return List.of(
         rawRoute(SecretEndpoints.READ_TYPED, routes::read).on(ReadTypedRequest::path)
             .validatedBy(request -> SecretPaths.fault(request.path())),
-        route(SecretEndpoints.WRITE_TYPED, routes::write).on(WriteTypedRequest::path).validatedBy(TypedSecretRoutes::validationError),
+        route(SecretEndpoints.WRITE_TYPED, routes::write).on(WriteTypedRequest::path)
+            .validatedBy(TypedSecretRoutes::validationError),
         route(SecretEndpoints.SEARCH_SECRETS, routes::search).on(ReservedPaths.SECRETS)
-            .auditedAs(SearchSecretsRequest::prefix).validatedBy(request -> SecretNameRoutes.limitFault(request.limit())));
+            .auditedAs(SearchSecretsRequest::prefix)
+            .validatedBy(request -> SecretNameRoutes.limitFault(request.limit())));
   }
 
   private HttpResponse read(Call call, ReadTypedRequest request) throws Exception {

@@ -20,11 +20,12 @@ final class AuthMethodRoutes {
       SortedMap<String, String> descriptions = new TreeMap<>();
       BUILT_IN.forEach(name -> descriptions.put(name, ""));
       issuers.visibleNames(call, request.namespace()).forEach(name -> descriptions.put(name, "SPIKE trusted issuer"));
-      return Envelope.dataAndTopLevel(call, request, out -> descriptions.forEach((name, description) -> out.name(name + "/")
-          .beginObject().name("type").string(BUILT_IN.contains(name) ? name : "jwt").name("accessor")
-          .string("auth_" + name + "_spike").name("description").string(description).name("local").bool(false)
-          .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
-          .name("max_lease_ttl").number(0).endObject().endObject()));
+      return Envelope.dataAndTopLevel(call, request,
+          out -> descriptions.forEach((name, description) -> out.name(name + "/")
+              .beginObject().name("type").string(BUILT_IN.contains(name) ? name : "jwt").name("accessor")
+              .string("auth_" + name + "_spike").name("description").string(description).name("local").bool(false)
+              .name("options").nullValue().name("config").beginObject().name("default_lease_ttl").number(0)
+              .name("max_lease_ttl").number(0).endObject().endObject()));
     })));
   }
 }

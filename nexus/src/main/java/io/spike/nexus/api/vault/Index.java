@@ -45,7 +45,8 @@ record Index(NodeState node) {
 
   private boolean isAheadOfNode(VaultRequest request) {
     LogPosition current = node.state().position();
-    return requestedPosition(request).filter(seen -> seen.epoch() != current.clusterEpoch() || seen.sequence() > current.sequence())
+    return requestedPosition(request)
+        .filter(seen -> seen.epoch() != current.clusterEpoch() || seen.sequence() > current.sequence())
         .isPresent();
   }
 

@@ -182,7 +182,8 @@ final class LoginRoutes {
     return "auth/" + (login == null ? "cert" : login.issuer()) + "/login";
   }
 
-  private static JsonOutput writeLookup(JsonOutput out, String id, String spiffeId, String type, long ttl, long creationTtl,
+  private static JsonOutput writeLookup(JsonOutput out, String id, String spiffeId, String type, long ttl,
+      long creationTtl,
       String until, boolean renewable) {
     out.name("id").string(id).name("accessor").string("");
     policies(out, "policies");

@@ -114,7 +114,8 @@ final class MetadataRoutes {
       request.warn(MANDATED);
     }
     MetadataRules.credentialWarning(change.of(MetadataFields.NONE).customMetadata().keySet()).ifPresent(request::warn);
-    return Envelope.done(call, request, secrets.updateMetadata(call, request.secretPath(), VersionSelection.NEWEST, change, arguments(request)));
+    return Envelope.done(call, request,
+        secrets.updateMetadata(call, request.secretPath(), VersionSelection.NEWEST, change, arguments(request)));
   }
 
   private static RequestDigest arguments(VaultRequest request) {
@@ -127,7 +128,9 @@ final class MetadataRoutes {
   private static MetadataUpdate change(VaultRequest request, boolean patch) throws Failure {
     rejectMetadataCas(request);
     OptionalLong maxVersions = versions(request, patch);
-    Optional<Boolean> cas = patch && isNull(request, "cas_required") ? Optional.of(false) : request.booleanField("cas_required");
+    Optional<Boolean> cas = patch && isNull(request, "cas_required")
+        ? Optional.of(false)
+        : request.booleanField("cas_required");
     OptionalLong lifetime = patch && isNull(request, "delete_version_after")
         ? OptionalLong.of(0)
         : request.duration("delete_version_after");

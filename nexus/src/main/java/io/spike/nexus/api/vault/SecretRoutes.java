@@ -62,7 +62,8 @@ final class SecretRoutes {
 
   private HttpResponse change(Call call, VaultRequest request, Action action, List<Long> versions) throws Exception {
     return Envelope.done(call, request,
-        secrets.change(call, request.secretPath(), VersionSelection.NEWEST, VersionChange.of(action, versions)).position());
+        secrets.change(call, request.secretPath(), VersionSelection.NEWEST, VersionChange.of(action, versions))
+            .position());
   }
 
   private Route<VaultRequest> versionsRoute(Operation operation, Action action) {
@@ -149,7 +150,8 @@ final class SecretRoutes {
   private HttpResponse write(Call call, VaultRequest request) throws Exception {
     byte[] json = data(request).bytes();
     try {
-      return written(call, request, secrets.write(call, request.secretPath(), VersionSelection.NEWEST, json, cas(request)));
+      return written(call, request,
+          secrets.write(call, request.secretPath(), VersionSelection.NEWEST, json, cas(request)));
     } finally {
       Crypto.wipe(json);
     }

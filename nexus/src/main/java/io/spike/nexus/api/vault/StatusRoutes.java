@@ -50,11 +50,13 @@ final class StatusRoutes {
   private HttpResponse health(VaultRequest request) throws Failure {
     int status = Health.status(node);
     boolean standby = node.role() != NodeRole.LEADER;
-    return Envelope.bare(statusCode(request, status), out -> out.name("initialized").bool(isInitialized()).name("sealed")
-        .bool(node.seal() != SealState.UNSEALED).name("standby").bool(standby).name("performance_standby").bool(false)
-        .name("replication_performance_mode").string("disabled").name("replication_dr_mode").string("disabled")
-        .name("server_time_utc").number(System.currentTimeMillis() / 1000).name("version").string(version())
-        .name("cluster_name").string("spike").name("cluster_id").string(clusterId()));
+    return Envelope.bare(statusCode(request, status),
+        out -> out.name("initialized").bool(isInitialized()).name("sealed")
+            .bool(node.seal() != SealState.UNSEALED).name("standby").bool(standby).name("performance_standby")
+            .bool(false)
+            .name("replication_performance_mode").string("disabled").name("replication_dr_mode").string("disabled")
+            .name("server_time_utc").number(System.currentTimeMillis() / 1000).name("version").string(version())
+            .name("cluster_name").string("spike").name("cluster_id").string(clusterId()));
   }
 
   /** The caller can override the status code of each state. */

@@ -80,8 +80,9 @@ final class TokenParameters {
   /** Uses Vault's wording. Durations are nanoseconds. */
   static void warnIfCapped(VaultRequest request, String what, long requested, long granted) {
     if (seconds(requested) > seconds(granted)) {
-      request.warn(what + " of \"" + format(requested) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
-          + what + " value is capped accordingly");
+      request.warn(
+          what + " of \"" + format(requested) + "\" exceeded the effective max_ttl of \"" + format(granted) + "\"; "
+              + what + " value is capped accordingly");
     }
   }
 

@@ -33,7 +33,8 @@ final class TokenRoutes {
   static Map<String, Map<String, Route<?>>> of(NodeState node, MountResolver aliases) {
     TokenRoutes routes = new TokenRoutes(node, aliases);
     return Map.of(
-        "sys/capabilities-self", Map.of("POST", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::capabilities)));
+        "sys/capabilities-self",
+        Map.of("POST", VaultRequest.openRoute(Operation.CAPABILITIES_READ, routes::capabilities)));
   }
 
   private HttpResponse capabilities(Call call, VaultRequest request) throws Exception {

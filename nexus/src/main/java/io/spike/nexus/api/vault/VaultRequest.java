@@ -70,7 +70,8 @@ record VaultRequest(HttpRequest http, String namespace, String path, RawJson bod
 
   /** A route about one secret. */
   static Route<VaultRequest> secret(Operation operation, Route.Handler<VaultRequest> handler) {
-    return new Route<>(operation, VaultRequest::read, VaultRequest::fullPath, handler).checked(VaultRequest::validationError);
+    return new Route<>(operation, VaultRequest::read, VaultRequest::fullPath, handler)
+        .checked(VaultRequest::validationError);
   }
 
   /** A route about all secrets of a tenant. */
