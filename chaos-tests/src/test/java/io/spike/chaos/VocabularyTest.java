@@ -25,6 +25,8 @@ class VocabularyTest {
   private static final List<String> ALLOWED = List.of(
       // An operation name in proofs, the constant from which it is derived, and a flag.
       "payloads encrypted anew", "PAYLOADS_ENCRYPTED_ANEW", "--patience",
+      // Generated from the schema of stored proposals.
+      "getEncryptAnew", "case ENCRYPT_ANEW",
       // Released methods of the identity module, and the uses of the record component MtlsServer.Settings.strangers.
       "parametersForStrangers", "withStrangers", "settings.strangers", "@param strangers", "boolean strangers",
       ", strangers);");

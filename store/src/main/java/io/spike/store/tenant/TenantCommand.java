@@ -119,7 +119,7 @@ public sealed interface TenantCommand extends Command
 
     @Override
     public void write(io.spike.store.proto.Command.Builder out) {
-      var body = out.getReencryptBuilder().setTenant(tenant).setEpoch(epoch).setUpTo(upTo);
+      var body = out.getEncryptAnewBuilder().setTenant(tenant).setEpoch(epoch).setUpTo(upTo);
       payloads.forEach(replacement -> body.addPayloadsBuilder().setSequence(replacement.payload.sequence())
           .setPart(replacement.payload.type().code()).setPayload(wrap(replacement.stored)));
     }
@@ -134,9 +134,9 @@ public sealed interface TenantCommand extends Command
     return switch (in.getBodyCase()) {
       case CREATE_TENANT -> new TenantEvent.TenantCreated(in.getCreateTenant().getNumber());
       case ROTATE_TENANT_KEY -> new RotateTenantKey(in.getRotateTenantKey().getTenant());
-      case REENCRYPT ->
-        new Reencrypt(in.getReencrypt().getTenant(), in.getReencrypt().getEpoch(), in.getReencrypt().getUpTo(),
-            in.getReencrypt().getPayloadsList().stream().map(TenantCommand::replacement).toList());
+      case ENCRYPT_ANEW ->
+        new Reencrypt(in.getEncryptAnew().getTenant(), in.getEncryptAnew().getEpoch(), in.getEncryptAnew().getUpTo(),
+            in.getEncryptAnew().getPayloadsList().stream().map(TenantCommand::replacement).toList());
       case RETIRE_TENANT_KEY -> new TenantEvent.TenantKeyRetired(in.getRetireTenantKey().getTenant(),
           in.getRetireTenantKey().getEpoch(), in.getRetireTenantKey().getEntry());
       case IMPORT_CIPHER_KEY -> new TenantEvent.CipherKeyImported(in.getImportCipherKey().getTenant());
