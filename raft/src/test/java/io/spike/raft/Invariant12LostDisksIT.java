@@ -2,6 +2,7 @@ package io.spike.raft;
 
 import static io.spike.testkit.InProcessCluster.TIMEOUT;
 import static io.spike.testkit.InProcessCluster.await;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.spike.raft.history.HistoryFile;
@@ -88,7 +89,7 @@ class Invariant12LostDisksIT {
     loseDisks("node-1", "node-2");
     if (survivorFromOlderVersion) {
       // An older version has no history file, and its store can be empty after a crash.
-      new HistoryFile(cluster.log("node-3").getParent()).delete();
+      new HistoryFile(requireNonNull(cluster.log("node-3").getParent())).delete();
       FileTrees.delete(directory.resolve("node-3/live"));
     }
     formSecondGroup();
