@@ -64,36 +64,40 @@ class ArchitectureTest {
   private static final String JETTY = "org.eclipse.jetty..";
 
   @ArchTest
-  static final ArchRule ONLY_THE_PIPELINE_RUNS_HANDLERS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
+  static final ArchRule ONLY_REQUEST_PIPELINE_RUNS_ROUTE_HANDLERS = noClasses().that()
+      .doNotHaveFullyQualifiedName(PIPELINE)
       .and().doNotBelongToAnyOf(Route.class)
       .should().callMethod(Route.Handler.class, "handle", Call.class, Object.class)
       .orShould().callMethod(Route.class, "handler");
 
   @ArchTest
-  static final ArchRule ONLY_THE_PIPELINE_MAKES_CALLS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
+  static final ArchRule ONLY_REQUEST_PIPELINE_CREATES_AUTHORIZED_CALL_CONTEXTS = noClasses().that()
+      .doNotHaveFullyQualifiedName(PIPELINE)
       .should().callConstructorWhere(target(owner(type(Call.class))).and(not(originOwner(type(Call.class)))))
       .orShould().callConstructor(Permissions.class, Authorizer.class, Access.class, String.class);
 
   @ArchTest
-  static final ArchRule ONLY_PERMISSIONS_CALL_THE_AUTHORIZER = noClasses().that().doNotBelongToAnyOf(Permissions.class)
+  static final ArchRule ONLY_PERMISSIONS_CLASS_CALLS_AUTHORIZER = noClasses().that()
+      .doNotBelongToAnyOf(Permissions.class)
       .should().callMethod(Authorizer.class, "authorize", Access.class, LogState.class);
 
   @ArchTest
-  static final ArchRule ONLY_THE_PIPELINE_CALLS_AUDIT = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
+  static final ArchRule ONLY_REQUEST_PIPELINE_AUDITS_REQUESTS = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
       .should().callMethod(Audit.class, "denied", DeniedException.class, String.class, Instant.class)
       .orShould().callMethod(Audit.class, "allowed", Access.class, String.class)
       .orShould().callMethod(Audit.class, "recordAccess", AccessEvent.class);
 
   /** Such a call gets no access record, so only classes that hold an accepted log entry for it may mark it. */
   @ArchTest
-  static final ArchRule ONLY_LOG_WRITERS_MARK_A_CALL_AS_LOGGED = noClasses().that()
+  static final ArchRule ONLY_EVENT_LOG_WRITERS_MARK_REQUESTS_AS_AUDITED = noClasses().that()
       .doNotBelongToAnyOf(Writer.class, Sealing.class, RecoveryShards.class, KeyRotations.class,
           TenantKeyHolding.class, TenantLifecycle.class, OperatorGrants.class, Membership.class)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.secret.WriteExecutor")
       .should().callMethod(AuditDetails.class, "setRecordedByEntry");
 
   @ArchTest
-  static final ArchRule ONLY_THE_PIPELINE_MAPS_FAILURES = noClasses().that().doNotHaveFullyQualifiedName(PIPELINE)
+  static final ArchRule ONLY_REQUEST_PIPELINE_MAPS_EXCEPTIONS_TO_ERRORS = noClasses().that()
+      .doNotHaveFullyQualifiedName(PIPELINE)
       .and().doNotHaveFullyQualifiedName("io.spike.nexus.http.Failures")
       .should().dependOnClassesThat().haveFullyQualifiedName("io.spike.nexus.http.Failures");
 
@@ -104,7 +108,8 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat().resideInAnyPackage(JETTY, "io.spike.raft..");
 
   @ArchTest
-  static final ArchRule ONLY_HTTP_AND_PROBES_USE_JETTY = noClasses().that().resideOutsideOfPackages(HTTP, PROBES)
+  static final ArchRule ONLY_HTTP_AND_HEALTH_PROBE_PACKAGES_USE_JETTY = noClasses().that()
+      .resideOutsideOfPackages(HTTP, PROBES)
       .should().dependOnClassesThat().resideInAPackage(JETTY);
 
   @ArchTest
@@ -118,18 +123,20 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat(resideInAPackage(CODECS).and(not(type(GoTime.class))));
 
   @ArchTest
-  static final ArchRule ISSUERS_DO_NOT_DEPEND_ON_APIS = noClasses().that().resideInAPackage("io.spike.nexus.issuer..")
+  static final ArchRule JWT_ISSUER_PACKAGE_DOES_NOT_DEPEND_ON_APIS = noClasses().that()
+      .resideInAPackage("io.spike.nexus.issuer..")
       .should().dependOnClassesThat().resideInAnyPackage(APIS, HTTP);
 
   @ArchTest
-  static final ArchRule NO_RATIS_NO_ROCKSDB_NO_SPIFFE_LIBRARY = noClasses().should().dependOnClassesThat()
+  static final ArchRule SERVER_DOES_NOT_USE_RATIS_ROCKSDB_OR_SPIFFE_LIBRARY_DIRECTLY = noClasses().should()
+      .dependOnClassesThat()
       .resideInAnyPackage("org.apache.ratis..", "org.rocksdb..", "io.spiffe..", "io.grpc..", "com.google.protobuf..")
       .orShould().dependOnClassesThat(
           resideInAPackage("io.spike.raft.*..").and(not(resideInAPackage("io.spike.raft.model"))));
 
   /** A node without a bucket target then does not load the SDK. */
   @ArchTest
-  static final ArchRule ONLY_THE_BUCKET_TARGET_USES_THE_AWS_SDK = noClasses().that()
+  static final ArchRule ONLY_S3_BACKUP_CLASSES_USE_AWS_SDK = noClasses().that()
       .haveNameNotMatching("io\\.spike\\.nexus\\.backup\\.Bucket.*").should().dependOnClassesThat()
       .resideInAPackage("software.amazon..");
 

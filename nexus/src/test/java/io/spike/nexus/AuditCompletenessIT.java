@@ -52,7 +52,7 @@ class AuditCompletenessIT {
   }
 
   @Test
-  void sealedOrErasedTenantIsReportedAsGap() throws Exception {
+  void sealedOrErasedTenantMarksAuditResultsIncomplete() throws Exception {
     String from = admin.put("tenants/complete-open/db", "{}");
     admin.put("tenants/complete-shut/db", "{}");
     admin.allowRead("complete", APP, "tenants/complete-shut/db");
@@ -88,7 +88,7 @@ class AuditCompletenessIT {
   }
 
   @Test
-  void tenantAuditorFindsAndProvesOperatorActions() throws Exception {
+  void tenantAuditorCanQueryAndGetProofsOfOperatorActions() throws Exception {
     admin.put("tenants/complete-acts/db", "{}");
     for (String action : List.of("suspend", "resume", "seal", "unseal", "close")) {
       admin.tenant(action, "complete-acts");

@@ -56,7 +56,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void patchKeepsRotationDebtAndHidesKeysFromAuditors() throws Exception {
+  void patchedSecretStillNeedsRotationAndAuditorsSeeNoKeyNames() throws Exception {
     leak("patch");
     admin.ok("/v1/secrets/write", "{'path':'" + path + "','patch':true,'values':{'note':'b'}}");
     assertRotationDebt(2, "password");
@@ -73,7 +73,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void reintroducedValueNeedsRotationAgain() throws Exception {
+  void rewritingLeakedValueFlagsSecretForRotationAgain() throws Exception {
     String leaked = leak("back");
     admin.put(path, ROTATED);
     assertThat(rotationDebt(admin, "{}")).isEmpty();
@@ -94,7 +94,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void prunedVersionIsStillCompared() throws Exception {
+  void reusedLeakedValueIsDetectedAfterOriginalVersionIsPruned() throws Exception {
     leak("dropped");
     for (int i = 0; i < 12; i++) {
       admin.put(path, ROTATED);
@@ -105,7 +105,7 @@ class AuditExposureIT {
   }
 
   @Test
-  void destroyedVersionIsAssumedToBeCarriedOver() throws Exception {
+  void secretStillNeedsRotationWhenLeakedVersionWasDestroyedBeforeComparison() throws Exception {
     leak("destroyed");
     admin.put(path, ROTATED);
     change("/v1/secrets/destroy", 1);

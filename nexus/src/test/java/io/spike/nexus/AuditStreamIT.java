@@ -61,7 +61,7 @@ class AuditStreamIT {
   }
 
   @Test
-  void unknownRouteIsLoggedAsFallback(TestCluster cluster) throws Exception {
+  void requestToUnknownRouteIsLoggedWithFallbackAction(TestCluster cluster) throws Exception {
     RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/lost");
 
     outsider.post("/audited/nowhere", "{}");
@@ -72,7 +72,7 @@ class AuditStreamIT {
   }
 
   @Test
-  void keepersLogShardContributionsAndReads(TestCluster cluster) {
+  void keepersLogStoringAndFetchingOfKeyShards(TestCluster cluster) {
     assertThat(awaitLines(cluster, "\"Component\":\"keeper\"", 1)).anyMatch(
         line -> line.contains("\"Action\":\"shard contribute\"") && line.contains("spiffe://spike.ist/spike/bootstrap"))
         .anyMatch(line -> line.contains("\"Action\":\"shard get\"") && line.contains("spiffe://spike.ist/spike/nexus"));

@@ -47,7 +47,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void acknowledgedWritesAreImmediatelyPagedAndGrouped() throws Exception {
+  void auditQueryPaginatesAndGroupsJustAcknowledgedWrites() throws Exception {
     for (int i = 0; i < 5; i++) {
       put("trail/pages/" + i % 2);
     }
@@ -67,7 +67,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void pageReportsBoundsOfSearchedRange() throws Exception {
+  void auditPageReportsFirstAndLastSearchedSequenceNumbers() throws Exception {
     put("trail/bounds/1");
     put("trail/bounds/2");
     put("trail/bounds/3");
@@ -105,7 +105,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void policyChangeHasOneRecord(TestCluster cluster) throws Exception {
+  void policyChangeProducesExactlyOneAuditRecord(TestCluster cluster) throws Exception {
     policy("trail-once", "spiffe://spike.ist/workload/once", "trail/once");
     assertThat(node.post("/v1/acl/policy?action=delete", "{\"id\":\"trail-once\"}").status()).isEqualTo(200);
     for (int i = 0; i < 3; i++) {
@@ -127,7 +127,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void strictModeLogsReadBeforeResponding() throws Exception {
+  void strictAuditModeCommitsReadRecordBeforeResponding() throws Exception {
     put("tenants/trail-strict/x");
     assertThat(call(node, "/v1/audit/recording", "{\"tenant\":\"trail-strict\"}", AuditUseCodecs.RECORDING).mode())
         .isEqualTo("folded");
@@ -142,7 +142,7 @@ class AuditTrailIT {
 
   /** Follows a leak from finding the secret's readers to clearing the rotation debt. */
   @Test
-  void revokedReaderCreatesRotationDebt(TestCluster cluster)
+  void secretReadByRevokedCallerIsFlaggedForRotation(TestCluster cluster)
       throws Exception {
     String app = "spiffe://spike.ist/workload/trail-app";
     put("trail/leak");
@@ -191,7 +191,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void readIsAttributedToTenantPolicyDespiteSystemNamesake(
+  void readIsAttributedToTenantPolicyNotSameNamedSystemPolicy(
       TestCluster cluster) throws Exception {
     String app = "spiffe://spike.ist/workload/trail-same";
     String secret = "tenants/trail-same/x";
@@ -213,7 +213,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void listRecordsAllowingPolicyAndMarksItUsed(TestCluster cluster)
+  void listingSecretsMarksAuthorizingPolicyAsUsed(TestCluster cluster)
       throws Exception {
     String app = "spiffe://spike.ist/workload/trail-lists";
     put("trail/listed/x");
@@ -236,7 +236,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void listLeavesOtherTenantsSameNamedPolicyUnused(TestCluster cluster)
+  void listingDoesNotMarkSameNamedPolicyOfOtherTenantAsUsed(TestCluster cluster)
       throws Exception {
     String app = "spiffe://spike.ist/workload/trail-two";
     for (String tenant : List.of("trail-idle", "trail-below", "trail-all")) {
@@ -256,7 +256,7 @@ class AuditTrailIT {
   }
 
   @Test
-  void currentStateQueriesRejectAsOf() throws Exception {
+  void auditQueriesOfCurrentStateRejectPointInTimeHeader() throws Exception {
     put("trail/replayed");
     String asOf = "X-Spike-As-Of: 1.1";
     for (String route : List.of(QUERY, "/v1/audit/uses", "/v1/audit/unused", "/v1/acl/simulate")) {

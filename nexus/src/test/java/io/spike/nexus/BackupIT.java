@@ -116,7 +116,7 @@ class BackupIT {
   }
 
   @Test
-  void rootRotationWarnsUntilNextBackup() throws Exception {
+  void rootKeyRotationCausesWarningUntilNextBackup() throws Exception {
     Path target = Files.createDirectory(data.resolve("target"));
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1,
         Map.of("SPIKE_NEXUS_BACKUP_TARGET", target.toString(), "SPIKE_NEXUS_BACKUP_INTERVAL", "24h"))) {
@@ -149,7 +149,7 @@ class BackupIT {
   }
 
   @Test
-  void newClusterRestoresFromSurvivorRaftLog() throws Exception {
+  void newClusterRestoresFromRaftLogOfSurvivingNode() throws Exception {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     Path survivor = data.resolve("nexus-2");
     try (TestCluster cluster = TestCluster.ready(data, 2)) {

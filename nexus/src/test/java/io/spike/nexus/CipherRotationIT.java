@@ -116,7 +116,7 @@ class CipherRotationIT {
   }
 
   @Test
-  void allEpochsDecryptAfterRootRotationAndRestart() throws Exception {
+  void ciphertextsOfAllKeyVersionsDecryptAfterRootKeyRotationAndRestart() throws Exception {
     int before = cipherEpoch(cluster.leader());
     List<byte[]> blobs = new ArrayList<>(encrypt(0));
     blobs.add(importGoKeyAndEncrypt());
@@ -190,7 +190,7 @@ class CipherRotationIT {
   }
 
   @Test
-  void cipherKeyRotatesByUseAndOldBlobsStillDecrypt(@TempDir Path spool) throws Exception {
+  void keyRotatesAfterEncryptionLimitAndOldCiphertextsStillDecrypt(@TempDir Path spool) throws Exception {
     List<byte[]> blobs = encrypt(0);
     int before = cipherEpoch(0);
 

@@ -55,7 +55,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void blobDecryptsInBothModesOnEveryNode(TestCluster cluster) throws Exception {
+  void ciphertextDecryptsInJsonAndStreamModesOnEveryNode(TestCluster cluster) throws Exception {
     Response json = pilot.post(ENCRYPT, "{\"plaintext\":\"c3Bpa2U=\",\"algorithm\":\"whatever\"}");
     Matcher encrypted = ENCRYPTED.matcher(json.body());
     assertThat(encrypted.matches()).as(json.body()).isTrue();
@@ -83,7 +83,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void emptyPlaintextRoundTripsAsInGo() throws Exception {
+  void emptyPlaintextRoundTripsAsInGoImplementation() throws Exception {
     byte[] blob = pilot.octets(ENCRYPT, new byte[0]).bytes();
     assertThat(blob).hasSize(29);
     assertResponse(pilot.octets(DECRYPT, blob), 200, "");
@@ -104,7 +104,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void oversizedInputIsRejectedInBothModes() throws Exception {
+  void oversizedInputIsRejectedInJsonAndStreamModes() throws Exception {
     String failed = "{\"version\":0,\"nonce\":null,\"ciphertext\":null,\"err\":\"api_bad_request\"}";
     Response stream = pilot.octets(ENCRYPT, new byte[LIMIT + 1]);
     assertResponse(stream, 400, failed);
@@ -129,7 +129,7 @@ class CipherRoutesIT {
       "01,crypto_failed_to_read_nonce", "0100010203040506070809,crypto_failed_to_read_nonce",
       "01000102030405060708090a0b,decryption failed", "01000102030405060708090a0baabb,decryption failed",
       "01000102030405060708090a0b024068fcadc33d8902d0445f44f5f2bb68285aec5c,decryption failed"})
-  void malformedBlobIsRejectedWithTextBody(String hex, String expectedBody) throws Exception {
+  void malformedCiphertextStreamGetsPlainTextError(String hex, String expectedBody) throws Exception {
     Response response = pilot.octets(DECRYPT, HexFormat.of().parseHex(hex));
     assertResponse(response, 400, expectedBody + "\n");
     assertThat(response.header("Content-Type")).isEqualTo("text/plain; charset=utf-8");
@@ -147,7 +147,7 @@ class CipherRoutesIT {
       "{\"version\":1,\"nonce\":\"AAECAwQFBgcICQoL\",\"ciphertext\":\"AkBo/K3DPYkC0ERfRPXyu2goWuxc\"};500;api_internal_error",
       "{\"version\":256,\"nonce\":\"AAECAwQFBgcICQoL\"};400;api_bad_request", "'';400;api_bad_request",
       "{\"version\":1,\"nonce\":\"AAEC\\n\"};400;api_bad_request"})
-  void malformedDecryptRequestIsRejectedWithJsonBody(String body, int status, String code) throws Exception {
+  void malformedJsonDecryptRequestGetsJsonError(String body, int status, String code) throws Exception {
     assertResponse(pilot.post(DECRYPT, body), status, "{\"plaintext\":null,\"err\":\"" + code + "\"}");
   }
 
@@ -182,7 +182,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void executePolicyAppliesOnAllNodesUntilDeleted(TestCluster cluster) throws Exception {
+  void executePermissionAllowsEncryptAndDecryptUntilPolicyIsDeleted(TestCluster cluster) throws Exception {
     allow("cipher-app", "^spiffe://spike\\\\.ist/workload/cipher-app$");
     byte[] blob = cluster.client(0, APP).octets(ENCRYPT, "x".getBytes(UTF_8)).bytes();
     assertResponse(cluster.client(1, APP).octets(DECRYPT, blob), 200, "x");
@@ -199,7 +199,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void callerIdSelectsTenantKey(TestCluster cluster) throws Exception {
+  void encryptionUsesKeyOfCallersTenant(TestCluster cluster) throws Exception {
     allow("cipher-tenants", "^spiffe://spike\\\\.ist/tenant/.*$");
     RawHttps pepsi = cluster.client(cluster.follower(), PEPSI);
     RawHttps coke = cluster.client(cluster.follower(), COKE);
@@ -219,7 +219,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void importedKeyDecryptsGoBlobsAndImportIsIdempotent(TestCluster cluster) throws Exception {
+  void importedKeyDecryptsGoImplementationCiphertextsAndImportIsIdempotent(TestCluster cluster) throws Exception {
     byte[] key = Crypto.random(32);
     byte[] blob = new byte[1 + 12 + 5 + 16];
     try (SecretBytes goKey = SecretBytes.copyOf(key)) {
@@ -240,7 +240,7 @@ class CipherRoutesIT {
   }
 
   @Test
-  void importRejectsBadKeyTenantOrCaller(TestCluster cluster) throws Exception {
+  void keyImportRejectsBadKeyTenantOrCaller(TestCluster cluster) throws Exception {
     String key = base64(Crypto.random(32));
     String errorPrefix = "{\"imported\":false,\"err\":\"";
     assertResponse(cluster.client(0, LITE).post(IMPORT, "{\"key\":\"" + key + "\"}"), 401,

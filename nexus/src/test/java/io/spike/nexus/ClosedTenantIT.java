@@ -105,7 +105,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void whoCanReflectsClosureAtQueriedPosition() throws Exception {
+  void whoCanReadReportReflectsOperatorLockoutAtQueriedLogPosition() throws Exception {
     ok(superuser.post("/v1/acl/policy", policy("readers by the operator")));
     ok(pilot.post("/v1/acl/policy", policy("readers by its pilot")));
     String closed = writeAndGetAsOfHeader();
@@ -129,7 +129,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void grantRequiresReasonExpiresAndIsAudited(TestCluster cluster) throws Exception {
+  void breakGlassGrantRequiresReasonExpiresAndIsAudited(TestCluster cluster) throws Exception {
     assertThat(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"seconds\":60}").header("X-Spike-Message"))
         .startsWith("reason is required");
     assertThat(superuser.post(GRANTS, "{\"name\":\"vaulted\",\"reason\":\"x\",\"seconds\":86401}").status())
@@ -168,7 +168,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void operatorCannotCreateClosedTenantWithPolicies() throws Exception {
+  void operatorCannotAddPoliciesWhenCreatingTenantClosedToOperators() throws Exception {
     Response refused = superuser.post(TENANTS, withPolicy("born-closed", ",\"closedToOperator\":true"));
 
     assertThat(refused.status()).isEqualTo(400);
@@ -178,7 +178,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void replayedCreationAddsNoPoliciesToClosedTenant(TestCluster cluster) throws Exception {
+  void replayedCreateRequestCannotAddPoliciesToClosedTenant(TestCluster cluster) throws Exception {
     String id = "X-Spike-Request-Id: create-replayed";
     ok(superuser.post(TENANTS, "{\"name\":\"replayed\"}", id));
     ok(superuser.post(TENANTS + "?action=close", "{\"name\":\"replayed\"}"));
@@ -188,7 +188,7 @@ class ClosedTenantIT {
   }
 
   @Test
-  void onlyPilotClosesTenantWithOperatorPolicies(TestCluster cluster) throws Exception {
+  void onlyTenantAdminCanCloseTenantThatHasOperatorWrittenPolicies(TestCluster cluster) throws Exception {
     String name = "{\"name\":\"templated\"}";
     ok(superuser.post(TENANTS, withPolicy("templated", "")));
 

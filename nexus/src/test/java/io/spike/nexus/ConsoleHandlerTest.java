@@ -26,7 +26,7 @@ class ConsoleHandlerTest {
   private static final String PROXY = "spiffe://spike.ist/proxy";
 
   @Test
-  void proxyWithSvidIsRejected() throws Exception {
+  void loginThroughProxyWithClientCertificateIsRejected() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     Handler api = new Handler.Abstract() {
       @Override

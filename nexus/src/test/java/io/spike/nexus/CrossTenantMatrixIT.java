@@ -236,7 +236,7 @@ class CrossTenantMatrixIT {
 
   /** Control case: malformed requests would show no leak either. */
   @Test
-  void vaultRequestsSucceedInOpenTenant(TestCluster cluster) throws Exception {
+  void vaultRequestsSucceedInTenantThatAllowsEveryone(TestCluster cluster) throws Exception {
     for (Query query : VAULT) {
       assertThat(query.sender.send(OPEN, "", cluster.client(0, IDS + "/workload/any")).status()).as(query.text)
           .isIn(200, 204);
@@ -244,7 +244,7 @@ class CrossTenantMatrixIT {
   }
 
   @Test
-  void watchReportsOnlyOpenTenant(TestCluster cluster) throws Exception {
+  void watchReportsOnlyChangesOfTenantThatAllowsCaller(TestCluster cluster) throws Exception {
     try (RawHttps.Lines changes = cluster.client(0, IDS + "/workload/any").lines("/v1/watch")) {
       for (String path : List.of(root("matrix-closed") + CANARY, root("") + CANARY, root(OPEN) + "marker")) {
         ok(superuser.post(SECRETS, "{\"path\":\"" + path + "\",\"values\":{\"v\":\"x\"}}"));

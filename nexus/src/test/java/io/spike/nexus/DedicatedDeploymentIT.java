@@ -31,7 +31,7 @@ class DedicatedDeploymentIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"tenant/pepsi", "spike.ist/tenant/pepsi", "spiffe://spike.ist/tenant/pepsi"})
-  void allTrustRootSpellingsYieldSameIds(String root) {
+  void equivalentTrustRootFormatsAcceptSameSpiffeIds(String root) {
     Roles roles = pepsi(root);
     for (Role role : Role.values()) {
       assertThat(roles.has(SpiffeId.parse(PEPSI + role.path()), role)).isTrue();
@@ -44,7 +44,7 @@ class DedicatedDeploymentIT {
   @ValueSource(strings = {"/spike/pilot/role/superuser", "/spike/pilot/role/auditor",
       "/spike/pilot/scope/tenants/pepsi",
       "/spike/nexus"})
-  void pilotOfAnotherDeploymentIsDenied(String path, TestCluster cluster) throws Exception {
+  void adminOfAnotherDeploymentIsDenied(String path, TestCluster cluster) throws Exception {
     RawHttps foreign = cluster.client(0, PEPSI + path);
     assertThat(foreign.post("/v1/store/secrets?action=list", "{}").status()).isEqualTo(401);
     assertThat(foreign.post("/v1/store/secrets?action=get", "{\"path\":\"tenants/pepsi/db\"}").status()).isEqualTo(401);

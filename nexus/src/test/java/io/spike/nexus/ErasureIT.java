@@ -79,7 +79,7 @@ class ErasureIT {
   }
 
   @Test
-  void nodeRebuiltFromUnerasedSnapshotErasesBeforeServing() throws Exception {
+  void nodeRebuiltFromSnapshotErasesDestroyedValuesBeforeServing() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 3)) {
       int leader = cluster.leader();
       RawHttps client = cluster.client(leader, TestCluster.SUPERUSER);

@@ -45,7 +45,7 @@ class ExpiredVersionIT {
   }
 
   @Test
-  void onlySuperuserReadsExpiredVersionAsOf() throws Exception {
+  void pointInTimeReadOfExpiredVersionRequiresSuperuser() throws Exception {
     String asOf = "X-Spike-As-Of: " + writeExpired("ended/then");
     assertThat(reader.post(GET, "{\"path\":\"ended/then\"}", asOf).status()).isEqualTo(401);
     assertThat(superuser.post(GET, "{\"path\":\"ended/then\"}", asOf).body()).isEqualTo("{\"data\":{\"old\":\"1\"}}");
@@ -64,7 +64,7 @@ class ExpiredVersionIT {
   }
 
   @Test
-  void nextWriteDoesNotReportExpiredKeys() throws Exception {
+  void overwriteDoesNotReportKeysOfExpiredVersionAsDropped() throws Exception {
     writeExpired("ended/written");
     assertThat(reader.post(WRITE, "{\"path\":\"ended/written\",\"values\":{\"new\":\"2\"}}").body())
         .isEqualTo("{\"version\":2,\"lostKeys\":[],\"neighbours\":[]}");
@@ -88,7 +88,7 @@ class ExpiredVersionIT {
   }
 
   @Test
-  void listingAppliesEachTenantsLifetime() throws Exception {
+  void listingAppliesEachTenantsOwnVersionTtl() throws Exception {
     for (String tenant : new String[]{"ended-1", "ended-2", "ended-3"}) {
       String lifetime = tenant.equals("ended-2") ? "1h" : "1ms";
       assertThat(superuser.text("POST", "/v1/secret/config", "{\"delete_version_after\":\"" + lifetime + "\"}",

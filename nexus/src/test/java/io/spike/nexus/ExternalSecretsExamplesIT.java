@@ -91,7 +91,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void copiesFollowRotationAndDeletionUnlessPinned() throws Exception {
+  void syncedSecretsFollowUpdatesAndDeletesUnlessVersionIsPinned() throws Exception {
     assertThat(operator.reconcile("db")).isEqualTo(Map.of("user", "app", "password", "one"));
     assertThat(operator.reconcile("api-keys")).isEqualTo(Map.of("api-maps", "{\"key\":\"m\"}"));
 
@@ -109,7 +109,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void pushKeepsAttributesAndSkipsUnchangedValues() throws Exception {
+  void pushSecretKeepsLabelsAndSkipsUnchangedValues() throws Exception {
     assertThat(operator.push("session", Map.of("key", "one"))).isTrue();
     attributes("pushed-session", "{\"type\":\"raw\",\"labels\":{\"team\":\"shop\"}}");
     assertThat(operator.push("session", Map.of("key", "one"))).isFalse();
@@ -128,7 +128,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void unavailableTenantOrRevokedPolicyKeepsCopies() throws Exception {
+  void syncedSecretsAreKeptWhenTenantIsUnavailableOrPolicyRevoked() throws Exception {
     tenantAction("suspend");
     assertKeepsEveryCopy("503", "the tenant is suspended");
     tenantAction("resume");
@@ -142,7 +142,7 @@ class ExternalSecretsExamplesIT {
   }
 
   @Test
-  void invalidOrBoundSecretKeepsCopies() throws Exception {
+  void syncedSecretsAreKeptWhenSourceIsExpiredOrOtherwiseUnreadable() throws Exception {
     for (Map.Entry<String, String> each : Map.of(
         "secret_expired", "{\"type\":\"raw\",\"expirationDate\":\"2001-01-01T00:00:00Z\"}",
         "secret_not_yet_valid", "{\"type\":\"raw\",\"notBefore\":\"2999-01-01T00:00:00Z\"}",

@@ -17,7 +17,7 @@ class FeatureLevelTaskIT {
   private Path directory = Path.of("");
 
   @Test
-  void levelRisesOnlyWhenAllMembersSupportIt() throws Exception {
+  void featureLevelRisesOnlyWhenAllMembersSupportIt() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(directory, 3)) {
       int stopped = cluster.follower();
       cluster.stop(stopped);

@@ -69,7 +69,7 @@ class ImportRouteIT {
   }
 
   @Test
-  void asOfReadBeforeImportIgnoresImportedVersions() throws Exception {
+  void pointInTimeReadBeforeImportOmitsImportedVersions() throws Exception {
     Response before = follower.post(PUT, "{\"path\":\"imported/before\",\"values\":{}}");
     assertResponse(follower.post(IMPORT, version("imported/b", 1, "")), 200, IMPORTED);
     String asOf = "X-Spike-As-Of: " + before.header("X-Spike-Position");

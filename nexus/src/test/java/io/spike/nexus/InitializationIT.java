@@ -127,7 +127,7 @@ class InitializationIT {
   }
 
   @Test
-  void interleavedBootstrapWithEnoughShardsWins() throws Exception {
+  void interleavedBootstrapsInitializeWithKeyThatReachesShardThreshold() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1);
         SecretBytes loser = Shamir.newKey(RANDOM);
         SecretBytes winner = Shamir.newKey(RANDOM)) {
@@ -152,7 +152,7 @@ class InitializationIT {
   }
 
   @Test
-  void verifyWaitsForAllKeepers() throws Exception {
+  void bootstrapVerificationReturns503UntilAllKeepersHoldShards() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1); SecretBytes key = Shamir.newKey(RANDOM)) {
       cluster.leader();
       contribute(cluster, key, 1, 2, 3);
@@ -188,7 +188,7 @@ class InitializationIT {
   }
 
   @Test
-  void verifyRejectsBadFields() throws Exception {
+  void bootstrapVerificationRejectsMalformedFields() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(data, 1)) {
       cluster.leader();
       Response response = cluster.client(0, TestCluster.BOOTSTRAP).post("/v1/bootstrap/verify",

@@ -28,7 +28,7 @@ class Invariant02SealedReplicaIT {
   private Path directory = Path.of("");
 
   @Test
-  void sealedNodeReplicatesStateAndIndexesOnUnseal() throws Exception {
+  void sealedNodeReplicatesLogAndBuildsIndexesAfterUnseal() throws Exception {
     try (TestCluster cluster = TestCluster.withSealed(directory, 3, SEALED)) {
       for (int i = 0; i < 50; i++) {
         put(cluster, "tenants/pepsi/p" + i % 20, i);

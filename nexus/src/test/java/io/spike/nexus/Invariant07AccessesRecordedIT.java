@@ -72,7 +72,7 @@ class Invariant07AccessesRecordedIT {
   }
 
   @Test
-  void readsAndCipherCallsAreLoggedExactlyOnce() throws Exception {
+  void secretReadsAndEncryptionCallsAreAuditedExactlyOnce() throws Exception {
     try (
         TestCluster cluster = TestCluster.ready(data, 3, Map.of("SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE", "1000000"))) {
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/store/secrets",

@@ -70,7 +70,7 @@ class Invariant07DenialsRecordedIT {
   }
 
   @Test
-  void everyRouteDeniesAndRecords(TestCluster cluster) throws Exception {
+  void everyProtectedRouteDeniesAndAuditsUnauthorizedCaller(TestCluster cluster) throws Exception {
     EventStore store = cluster.leaderStore();
     List<SpikeRoute<?>> routes = cluster.node(cluster.leader()).spike().routes().stream()
         .filter(route -> !OPEN_TO_ALL.contains(route.operation())).toList();
@@ -99,7 +99,7 @@ class Invariant07DenialsRecordedIT {
   }
 
   @Test
-  void checksRunInOrderJsonPermissionsFields(TestCluster cluster) throws Exception {
+  void jsonSyntaxIsCheckedBeforePermissionsAndFieldsAfter(TestCluster cluster) throws Exception {
     RawHttps outsider = cluster.client(cluster.leader(), TestCluster.OUTSIDER + "/two");
 
     assertThat(outsider.post("/v1/store/secrets", "{\"path\":\"no such path\"}").status()).isEqualTo(401);

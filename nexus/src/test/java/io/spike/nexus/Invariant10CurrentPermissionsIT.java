@@ -178,7 +178,7 @@ class Invariant10CurrentPermissionsIT {
   }
 
   @Test
-  void repeatedReadForgetsFirstAllowingPolicy(TestCluster cluster) throws Exception {
+  void reauthorizedReadIsNotAttributedToPolicyOfFirstAttempt(TestCluster cluster) throws Exception {
     NexusNode node = node(cluster, true);
     Call call = call(cluster, "tenants/repeated-read/" + PATH, "repeated-read");
     reader(node).read(call, view -> {

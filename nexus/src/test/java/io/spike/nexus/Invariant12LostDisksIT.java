@@ -45,7 +45,7 @@ class Invariant12LostDisksIT {
   }
 
   @Test
-  void emptyNodesYieldAndStatusNeverAdvisesBootstrap() throws Exception {
+  void statusDoesNotAdviseBootstrapAfterMajorityLosesDisks() throws Exception {
     try (TestCluster cluster = TestCluster.uninitialized(directory, 3)) {
       await("a new cluster advises bootstrap", () -> status(cluster, 0).contains(ADVICE));
       cluster.bootstrap(false).run();

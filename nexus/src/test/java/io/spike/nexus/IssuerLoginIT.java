@@ -94,7 +94,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void tokenWorksOnBothApisUntilIssuerIsDeleted() throws Exception {
+  void tokenWorksOnNativeAndVaultApisUntilIssuerIsDeleted() throws Exception {
     RawHttps pilot = tenant("login-both");
     String definition = issuer.definition("", "k8s/prod", workloads("login-both"));
     expect(200, pilot.post(Routes.ISSUERS, definition));
@@ -132,7 +132,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void nativeApiAcceptsTokensOnlyOnTokenListener() throws Exception {
+  void nativeApiAcceptsBearerTokensOnlyOnTokenPort() throws Exception {
     String token = text(call(admin, 200, "POST", "auth/cert/login", ""), "auth", "client_token");
 
     expect(200, with(token).get(Routes.CLUSTER));
@@ -178,7 +178,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void loginWritesOnlyAccessRecord() throws Exception {
+  void loginWritesAuditRecordButStoresNoToken() throws Exception {
     tenant("login-quiet");
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("login-quiet", "ci", workloads("login-quiet"))));
     long before = cluster.leaderStore().state().sequence();
@@ -194,7 +194,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void tokensSurviveKeyChangeButNotRoleChange() throws Exception {
+  void tokensSurviveIssuerKeyRotationButNotRoleChange() throws Exception {
     tenant("login-roles");
     String other = ",{\"name\":\"other\",\"spiffeId\":\"/tenant/login-roles/workload/%s/{sub}\"}";
     expect(200, admin.post(Routes.ISSUERS,
@@ -230,7 +230,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void onlySuperuserSetsUrlsAndGrantsBuiltInRoles() throws Exception {
+  void onlySuperuserSetsIssuerUrlsAndMapsLoginsToBuiltInRoles() throws Exception {
     RawHttps pilot = tenant("login-pilot");
     String admins = "{\"name\":\"admins\",\"spiffeId\":\"/spike/pilot/scope/tenants/login-pilot\","
         + "\"boundClaims\":{\"groups\":[\"ops\"]}}";
@@ -267,7 +267,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void operatorCannotEnterClosedTenantThroughIssuer() throws Exception {
+  void operatorCannotUseIssuerToAccessTenantClosedToOperators() throws Exception {
     RawHttps pilot = tenant("login-closed");
     expect(200, admin.post(Routes.ISSUERS, issuer.definition("", "login-closed", workloads("login-closed"))));
     expect(200, pilot.post(Routes.ISSUERS, issuer.definition("", "own", workloads("login-closed"))));
@@ -285,7 +285,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void sealSuspendsAndErasureRevokesTenantLogins() throws Exception {
+  void sealingTenantBlocksLoginsAndErasingItRevokesTokens() throws Exception {
     RawHttps pilot = tenant("login-sealed");
     expect(200, pilot.post(Routes.ISSUERS, issuer.definition("", "ci", workloads("login-sealed"))));
     RawHttps app = with(token(anonymous, "login-sealed", "ci", "", issuer.jwt("app")));
@@ -303,7 +303,7 @@ class IssuerLoginIT {
   }
 
   @Test
-  void discoveredKeysSurviveProviderOutage() throws Exception {
+  void discoveredSigningKeysKeepWorkingDuringOidcProviderOutage() throws Exception {
     HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     String url = "http://127.0.0.1:" + provider.getAddress().getPort();
     provider.createContext("/", exchange -> {

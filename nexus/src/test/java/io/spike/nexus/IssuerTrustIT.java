@@ -100,7 +100,7 @@ class IssuerTrustIT {
   }
 
   @Test
-  void pilotCannotChooseWherePeopleSignIn() throws Exception {
+  void tenantAdminCannotChooseOidcProviderForInteractiveLogin() throws Exception {
     RawHttps pilot = pilotOf("trust-pilot");
     expect(200, admin.post(Routes.ISSUERS, withStaticKeys("", "trust-sso", "company")));
 
@@ -139,7 +139,7 @@ class IssuerTrustIT {
   }
 
   @Test
-  void tenantsProviderNeedsClientWithMixUpDefense() throws Exception {
+  void tenantOidcProviderRequiresClientThatPreventsMixUpAttacks() throws Exception {
     pilotOf("trust-one");
     pilotOf("trust-two");
     expect(200, admin.post(Routes.ISSUERS, withClient(withDiscovery("trust-one", "sso", "one"))));
@@ -164,7 +164,7 @@ class IssuerTrustIT {
   }
 
   @Test
-  void sharedIssuerWithoutOwnerIsRejected() throws Exception {
+  void publicJwtIssuerWithoutOrganizationRestrictionIsRejected() throws Exception {
     String definition = signer.definition("", "trust-shared", ANY_SUBJECT).replace(TestIssuer.ISSUER,
         "https://app.terraform.io");
 
@@ -173,7 +173,7 @@ class IssuerTrustIT {
   }
 
   @Test
-  void checkPutAndListReturnWarnings() throws Exception {
+  void riskyIssuerGetsWarningsOnValidateSaveAndList() throws Exception {
     String definition = signer.definition("", "trust-warned", ANY_SUBJECT.replace("{sub}", "{email|escape}"));
 
     assertThat(expect(200, admin.post(Routes.ISSUERS + "?action=check", definition)).body()).contains("no-bound-claim");
@@ -199,7 +199,7 @@ class IssuerTrustIT {
   }
 
   @Test
-  void childrenAndRenewalsKeepRoleTtl() throws Exception {
+  void childTokensAndRenewalsAreCappedAtRoleTtl() throws Exception {
     putRole("trust-ttl", "\"ttlSeconds\":120");
     String token = loggedIn("trust-ttl");
 

@@ -66,7 +66,7 @@ class JournalTaskIT {
   }
 
   @Test
-  void tenantsDrainIndependentlyAndGapsAreLogged() throws Exception {
+  void stuckTenantDoesNotBlockOthersAndLostRecordsAreReported() throws Exception {
     AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
     InstantSource clock = () -> Instant.now().plus(ahead.get());
     AtomicBoolean refuseNext = new AtomicBoolean();
@@ -114,7 +114,7 @@ class JournalTaskIT {
   }
 
   @Test
-  void tornTailIsLoggedWhileEarlierRecordIsPending() throws Exception {
+  void corruptJournalTailIsReportedEvenWhileEarlierRecordIsPending() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data.resolve("cluster"), 1)) {
       EventStore store = cluster.leaderStore();
       Path journalDirectory = data.resolve("journal");

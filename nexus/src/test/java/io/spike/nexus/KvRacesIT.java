@@ -92,7 +92,7 @@ class KvRacesIT {
   }
 
   @Test
-  void committedWriteSucceedsDespiteLaterChanges(TestCluster cluster)
+  void committedWriteReportsSuccessDespiteChangeBeforeResponse(TestCluster cluster)
       throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     AtomicReference<Step> afterCommit = new AtomicReference<>(() -> {});
@@ -136,7 +136,7 @@ class KvRacesIT {
   }
 
   @Test
-  void secondRemovalCoversOnlyNewVersions(TestCluster cluster) throws Exception {
+  void deletingRecreatedSecretDestroysOnlyNewVersions(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     AtomicInteger size = new AtomicInteger();
     KvCaller remover = new KvCaller(cluster, node, (proposal, deadline) -> {
@@ -174,7 +174,7 @@ class KvRacesIT {
   }
 
   @Test
-  void casZeroSucceedsAfterConcurrentRemoval() throws Exception {
+  void createOnlyWriteSucceedsAfterSecretIsConcurrentlyRemoved() throws Exception {
     other.write("races/recreated", "old", ANY);
     afterLookup.set(() -> remove("races/recreated"));
     assertThat(slow.write("races/recreated", "new", OptionalLong.of(0))).isEqualTo(2);

@@ -54,7 +54,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void blobUpToLimitRoundTripsWithoutLeavingFiles() throws Exception {
+  void payloadUpToLimitRoundTripsWithoutLeavingTempFiles() throws Exception {
     for (int length : new int[]{65_536, 65_565, 65_566, 1_000_000, LIMIT}) {
       byte[] plain = bytes(length);
       Response blob = pilot.octets(ENCRYPT, plain);
@@ -70,7 +70,7 @@ class LargeBlobsIT {
 
   /** Sends more requests than there are spool slots, to detect a leaked slot. */
   @Test
-  void tamperedBlobIsRejectedWithoutPlaintext() throws Exception {
+  void tamperedCiphertextIsRejectedWithoutReturningPlaintext() throws Exception {
     byte[] blob = pilot.octets(ENCRYPT, bytes(300_000)).bytes();
     for (int at : new int[]{1, 12, 13, 150_000, 300_012, 300_013, blob.length - 1}) {
       byte[] changed = blob.clone();
@@ -115,7 +115,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void jsonModeHasLowerLimit() throws Exception {
+  void jsonRequestsHaveLowerSizeLimitThanStreams() throws Exception {
     String large = "A".repeat(1_400_000);
     Response response = pilot.post(ENCRYPT, "{\"plaintext\":\"" + large + "\"}");
     assertThat(response.status()).isEqualTo(400);
@@ -134,7 +134,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void abortedUploadReleasesSpoolSlot() throws Exception {
+  void abortedUploadReleasesTempFileSlot() throws Exception {
     byte[] head = ("POST " + ENCRYPT + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/octet-stream\r\n"
         + "Connection: close\r\nContent-Length: 2000000\r\n\r\n").getBytes(UTF_8);
     for (int i = 0; i < 5; i++) {
@@ -144,7 +144,7 @@ class LargeBlobsIT {
   }
 
   @Test
-  void spoolFailureReturns503() throws Exception {
+  void tempFileFailureReturns503() throws Exception {
     Path spool = data.resolve("nexus-1").resolve("spool");
     Path aside = Files.move(spool, data.resolve("aside"));
     Response response = pilot.octets(ENCRYPT, bytes(100_000));

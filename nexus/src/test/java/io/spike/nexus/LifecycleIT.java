@@ -116,7 +116,7 @@ class LifecycleIT {
   }
 
   @Test
-  void minorityReturns503NoLeader() throws Exception {
+  void nodeWithoutQuorumReturns503NoLeader() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       put(cluster, 0, "there", "x");
       int survivor = cluster.leader();
@@ -160,7 +160,7 @@ class LifecycleIT {
   }
 
   @Test
-  void nodeAwaitingRepairRespondsToProbes() throws Exception {
+  void fencedNodeRespondsNotReadyToProbesWhileAwaitingRepair() throws Exception {
     try (HeldPorts ports = new HeldPorts(); HttpClient plain = HttpClient.newHttpClient()) {
       String health = "127.0.0.1:" + ports.next();
       try (TestCluster cluster = TestCluster.uninitialized(data, 1, Map.of("SPIKE_NEXUS_HEALTH_PORT", health))) {

@@ -17,7 +17,7 @@ class LiteModeIT {
   private static final String PEPSI = "spiffe://spike.ist/tenant/pepsi/spike/workload/role/lite";
 
   @Test
-  void liteNodeDecryptsAfterRestart(@TempDir Path data) throws Exception {
+  void encryptionOnlyNodeStillDecryptsAfterRestart(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.lite(data, 1)) {
       RawHttps workload = cluster.client(0, LITE);
       RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);

@@ -86,7 +86,7 @@ class LogRouteIT {
   }
 
   @Test
-  void destroyReferencesEntryJustWrittenOnAnotherNode(TestCluster cluster) throws Exception {
+  void destroyEntryReferencesValueEntryJustWrittenThroughAnotherNode(TestCluster cluster) throws Exception {
     RawHttps leader = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
     for (int version = 1; version <= 20; version++) {
       String position = leader.post(SECRETS, "{\"path\":\"just\",\"values\":{}}").header("X-Spike-Position");
@@ -112,7 +112,7 @@ class LogRouteIT {
   }
 
   @Test
-  void cipherUseIsVisibleOnlyToItsTenant(TestCluster cluster) throws Exception {
+  void encryptionAuditRecordsAreVisibleOnlyToCallersTenant(TestCluster cluster) throws Exception {
     write(SECRETS, "{\"path\":\"tenants/ciphered/a\",\"values\":{}}");
     write("/v1/acl/policy",
         "{\"name\":\"ciphered\",\"spiffeidPattern\":\"^spiffe://spike\\\\.ist/tenant/ciphered/app$\","
@@ -165,7 +165,7 @@ class LogRouteIT {
   }
 
   @Test
-  void tailingLogDoesNotRecordReadsOfOwnRecords(TestCluster cluster) throws Exception {
+  void tailingLogDoesNotAuditReadsOfItsOwnAuditRecords(TestCluster cluster) throws Exception {
     awaitRecorded(cluster);
     long written = write(SECRETS, "{\"path\":\"followed\",\"values\":{}}");
     node.post(LOG, "{\"from\":" + written + "}", "X-Spike-Request-Id: follows-news");

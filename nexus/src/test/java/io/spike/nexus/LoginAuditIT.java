@@ -41,7 +41,7 @@ class LoginAuditIT {
   }
 
   @Test
-  void loginAppearsInQueriesLogStreamAndProof(TestCluster cluster)
+  void loginNameAppearsInAuditQueriesLogStreamAndProof(TestCluster cluster)
       throws Exception {
     AuditCaller admin = new AuditCaller(cluster, cluster.client(cluster.leader(), TestCluster.SUPERUSER));
     admin.put(PATH, "{'a':'1'}");

@@ -79,7 +79,7 @@ class MetadataQuotaIT {
   }
 
   @Test
-  void scopeLimitsApplyToMetadata() throws Exception {
+  void folderQuotaAppliesToMetadataWrites() throws Exception {
     tenant("", "meta-part", "");
     call(leader, 204, "POST", "meta-part/secret/metadata/team/a", SMALL);
     Response limited = leader.post(Routes.TENANT_PARTS + "?action=update",
@@ -91,7 +91,7 @@ class MetadataQuotaIT {
   }
 
   @Test
-  void retryOfWriteThatFilledTenantSucceeds() throws Exception {
+  void retryOfWriteThatExhaustedTenantQuotaSucceeds() throws Exception {
     tenant("", "meta-retry", "");
     call(leader, 204, "POST", "meta-retry/secret/metadata/a", SMALL);
     String put = "{\"path\":\"tenants/meta-retry/a\",\"values\":{}}";

@@ -104,7 +104,7 @@ class MountAliasIT {
   }
 
   @Test
-  void onlyWholeTenantAliasChangesConfig() throws Exception {
+  void kvConfigIsWritableOnlyThroughAliasOfTenantRoot() throws Exception {
     admin.ok(MOUNTS, alias("alias-config", "part", "part"));
     admin.ok(MOUNTS, alias("alias-config", "all", "/"));
     call(follower, 204, "POST", "alias-config/all/config", "{\"max_versions\":3}");
@@ -189,7 +189,7 @@ class MountAliasIT {
   }
 
   @Test
-  void restrictedCredentialUsesOnlyOwnTenantsAliases() throws Exception {
+  void singleTenantCredentialCannotUseOtherTenantsAliases() throws Exception {
     admin.ok(MOUNTS, alias(TestCluster.JWT_TENANT, "kv", "aliased"));
     admin.ok(MOUNTS, alias("alias-foreign", "foreign", ""));
     admin.put("tenants/alias-foreign/db", "{}");
@@ -221,7 +221,7 @@ class MountAliasIT {
   }
 
   @Test
-  void pilotManagesOnlyOwnTenant() throws Exception {
+  void tenantAdminManagesOnlyOwnTenantsAliases() throws Exception {
     AuditCaller pilot = new AuditCaller(cluster, AuditCaller.SCOPED + "alias-own");
     pilot.ok(MOUNTS, alias("", "kv", "kv"));
     assertThat(list(new AuditCaller(cluster, AuditCaller.SCOPED + "alias-own/role/auditor"), ""))

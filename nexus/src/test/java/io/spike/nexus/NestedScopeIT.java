@@ -62,7 +62,7 @@ class NestedScopeIT {
       "tenants/nested/team-a", "tenants/nested/team-b/../team-a/db", "tenants/nested/team%2da/db",
       "tenants/other/team-a/db",
       "team-a/db", "tenants/nested/./team-a/db"})
-  void teamPilotIsConfinedToItsScope(String path) throws Exception {
+  void teamAdminIsConfinedToOwnFolder(String path) throws Exception {
     denied(team.post(GET, "{\"path\":\"" + path + "\"}"));
     denied(team.post(SECRETS, "{\"path\":\"" + path + "\"" + VALUES));
     denied(auditor.post("/v1/store/secrets/metadata?action=get", "{\"path\":\"" + path + "\"}"));
@@ -79,7 +79,7 @@ class NestedScopeIT {
       "^tenants/nested/team-a/a$|^tenants/other/a$, tenants/other/a",
       "^team-a/\\\\.\\\\./b|^b$, tenants/nested/b", "team-a/db, tenants/nested/xteam-a/db",
       "(?i)^team-a/.*$, tenants/nested/team-A/"})
-  void patternOutsideScopeIsRejectedWithExample(String pattern, String example) throws Exception {
+  void policyPatternBeyondTeamFolderIsRejectedWithExamplePath(String pattern, String example) throws Exception {
     Response refused = team.post(POLICIES, policy("leaving", pattern));
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.header("X-Spike-Message"))
@@ -87,7 +87,7 @@ class NestedScopeIT {
   }
 
   @Test
-  void tenantPilotPatternCannotMatchOtherTenant() throws Exception {
+  void tenantAdminCannotWritePolicyMatchingOtherTenant() throws Exception {
     Response refused = tenant.post(POLICIES, policy("leaving", "^tenants/(nested|coca)/.*$"));
     assertThat(refused.header("X-Spike-Message"))
         .isEqualTo("pathPattern can match tenants/coca/x, which is outside tenants/nested");
@@ -98,7 +98,7 @@ class NestedScopeIT {
   }
 
   @Test
-  void teamPilotManagesOnlyPoliciesInItsScope(TestCluster cluster) throws Exception {
+  void teamAdminManagesOnlyPoliciesWithinOwnFolder(TestCluster cluster) throws Exception {
     allowed(tenant.post(POLICIES, policy("whole", ".*")));
     allowed(tenant.post(POLICIES, policy("given", "^tenants/nested/team-a/.*$")));
     allowed(team.post(POLICIES, policy("own", "^team-a/db$")));
@@ -127,7 +127,7 @@ class NestedScopeIT {
   }
 
   @Test
-  void teamAuditorSeesOnlyEntriesInItsScope() throws Exception {
+  void teamAuditorSeesOnlyLogEntriesOfOwnFolder() throws Exception {
     long own = sequence(allowed(team.post(SECRETS, "{\"path\":\"tenants/nested/team-a/audited\"" + VALUES)));
     long other = sequence(allowed(tenant.post(SECRETS, "{\"path\":\"tenants/nested/team-b/audited\"" + VALUES)));
     for (RawHttps client : new RawHttps[]{team, auditor}) {

@@ -44,7 +44,8 @@ class NewSecretPathsIT {
   @CsvSource(delimiter = '|', value = {"' tenants/padded/x'|white space", "'padded/x '|white space",
       "tenants /padded/x|white space", "tenants/padded/ x|white space", "padded/x\u00a0|white space",
       "\ufeffpadded/x|white space", "padded//x|//", "tenants/padded//x|//"})
-  void newSecretIsRejectedOnEveryNativeRoute(String path, String cause, TestCluster cluster) throws Exception {
+  void newPathWithPaddingOrDoubleSlashIsRejectedOnNativeApi(String path, String cause, TestCluster cluster)
+      throws Exception {
     assertThat(nativeWrites(path)).allSatisfy(response -> {
       assertThat(response.status()).isEqualTo(400);
       assertThat(response.header(Headers.MESSAGE)).contains(cause);
@@ -56,7 +57,7 @@ class NewSecretPathsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"padded//y", "/padded", "%20padded/y", "padded/y%20"})
-  void newSecretIsRejectedOnVaultApi(String path) throws Exception {
+  void newPathWithPaddingOrEmptySegmentIsRejectedOnVaultApi(String path) throws Exception {
     for (String route : List.of("data", "metadata")) {
       Response response = admin.post("/v1/secret/" + route + "/" + path, "{\"data\":{\"k\":\"1\"},\"max_versions\":3}");
       assertThat(response.status()).isEqualTo(400);
@@ -66,7 +67,7 @@ class NewSecretPathsIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"tenants/kept-paths/ a ", "tenants/kept-paths/a//b"})
-  void existingSecretStaysReadableWritableAndDeletable(String path) throws Exception {
+  void existingSecretWithNowInvalidPathStaysUsable(String path) throws Exception {
     assertThat(post("/v1/operator/import", path, ",'version':1,'createdTime':'2026-01-01T00:00:00Z',"
         + "'secretCreatedTime':'2026-01-01T00:00:00Z','values':{'k':'0'}").status()).isEqualTo(200);
 

@@ -37,7 +37,7 @@ class PolicyCheckRoutesIT {
   }
 
   @Test
-  void explainNamesDecidingPolicyAndNearMisses() throws Exception {
+  void accessExplanationNamesAllowingPolicyOrAlmostMatchingPolicies() throws Exception {
     put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "list");
     String position = put("explained", "^spiffe://spike\\\\.ist/explained/app$", "^explained/.*$", "read");
     Response allowed = pilot.post(EXPLAIN, explainRequest(APP, "explained/db", "read"));
@@ -57,7 +57,7 @@ class PolicyCheckRoutesIT {
   }
 
   @Test
-  void explainAsOfUsesPoliciesOfThatPosition() throws Exception {
+  void accessExplanationAtPastLogPositionUsesPoliciesOfThatTime() throws Exception {
     String before = put("then", "^spiffe://spike\\\\.ist/explained/then$", "^then$", "read");
     put("then", "^spiffe://spike\\\\.ist/explained/other$", "^then$", "read");
     String request = explainRequest("spiffe://spike.ist/explained/then", "then", "read");
@@ -70,7 +70,7 @@ class PolicyCheckRoutesIT {
   @CsvSource(delimiter = ';', quoteCharacter = '\'', value = {"spiffe://a/b;'';read;path must not be empty",
       "spiffe://a/b;db;delete;action must be one of read, write, list, execute, super, put",
       "alice;db;read;spiffeid is not a SPIFFE ID"})
-  void invalidExplainRequestNamesField(String id, String path, String action, String message) throws Exception {
+  void invalidExplainRequestErrorNamesField(String id, String path, String action, String message) throws Exception {
     Response response = pilot.post(EXPLAIN, explainRequest(id, path, action));
     assertThat(response.status()).isEqualTo(400);
     assertThat(response.header("X-Spike-Message")).startsWith(message);

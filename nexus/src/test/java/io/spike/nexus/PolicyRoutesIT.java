@@ -62,7 +62,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void listFiltersByExactPatternAndPrefersIdPattern() throws Exception {
+  void listFiltersByExactPatternAndSpiffeIdFilterOverridesPathFilter() throws Exception {
     put("list-b", "^spiffe://spike\\\\.ist/b$", "^one$", "\"read\"");
     put("list-a", "^spiffe://spike\\\\.ist/a$", "^one$", "\"read\"");
     assertThat(names("{}")).containsSubsequence("list-a", "list-b");
@@ -117,7 +117,7 @@ class PolicyRoutesIT {
       "^spiffe://spike[.]ist/re2/[^/]{3}/shop$;true", "(?i)^SPIFFE://spike[.]ist/re2/(?:WEB|PAY)/shop$;true",
       "^spiffe://spike[.]ist/re2/web/shop$|^spiffe://spike[.]ist/re2/pay/shop$;true",
       "^(spiffe://other[.]org/re2/pay/shop|spiffe://spike[.]ist/re2/web/shop)$;false"})
-  void spiffeIdPatternsAcceptRe2(String pattern, boolean admitsPay, TestCluster cluster) throws Exception {
+  void spiffeIdPatternsAcceptRe2RegexSyntax(String pattern, boolean admitsPay, TestCluster cluster) throws Exception {
     assertThat(pilot.post(SECRETS, "{\"path\":\"re2/db\",\"values\":{}}").status()).isEqualTo(200);
     put("re2", pattern, "^re2/db$", "\"read\"");
     for (String name : List.of("web", "pay", "web/x")) {
@@ -156,7 +156,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void reservedPathPolicyGrantsListAndPolicyAdmin(TestCluster cluster) throws Exception {
+  void policyOnSystemPathsGrantsSecretListingAndPolicyManagement(TestCluster cluster) throws Exception {
     RawHttps admin = cluster.client(cluster.follower(), "spiffe://spike.ist/workload/admin");
     assertThat(admin.post(SECRETS + "?action=list", "{}").status()).isEqualTo(401);
     put("admins", "^spiffe://spike\\\\.ist/workload/admin$", "^spike/system/.*$", "\"list\",\"write\",\"read\"");
@@ -169,7 +169,7 @@ class PolicyRoutesIT {
   }
 
   @Test
-  void asOfReadOfDeletedVersionRequiresSuper(TestCluster cluster) throws Exception {
+  void pointInTimeReadOfDeletedVersionRequiresSuperPermission(TestCluster cluster) throws Exception {
     put("past", "^spiffe://spike\\\\.ist/workload/app$", "^past/.*$", "\"read\"");
     assertThat(pilot.post(SECRETS, "{\"path\":\"past/db\",\"values\":{\"v\":\"old\"}}").status()).isEqualTo(200);
     Response written = pilot.post(SECRETS, "{\"path\":\"past/db\",\"values\":{\"v\":\"new\"}}");

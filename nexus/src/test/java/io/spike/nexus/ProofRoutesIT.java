@@ -62,7 +62,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void checkpointsFollowLogAtMostOncePerSecond(TestCluster cluster) throws Exception {
+  void signedCheckpointsAreWrittenAtMostOncePerSecond(TestCluster cluster) throws Exception {
     EventStore store = cluster.node(cluster.leader()).store();
     for (int i = 0; i < 5; i++) {
       long sequence = put(cluster, "proof/rate");
@@ -81,7 +81,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void proofIncludesNamesButNoValue(TestCluster cluster) throws Exception {
+  void inclusionProofRevealsActorAndPathButNoSecretValue(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "tenants/proof/db/creds");
     EventStore store = cluster.node(cluster.leader()).store();
     Response response = cluster.client(cluster.follower(), TestCluster.SUPERUSER).post(PROVE,
@@ -105,7 +105,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void tenantAuditorSpanIsConfinedToTenant(TestCluster cluster) throws Exception {
+  void tenantAuditorGetsRangeProofsOnlyForOwnTenant(TestCluster cluster) throws Exception {
     long own = put(cluster, "tenants/proof/span");
     long foreign = put(cluster, "tenants/otherproof/span");
     RawHttps auditor = cluster.client(cluster.follower(), TENANT_AUDITOR);
@@ -170,7 +170,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void consistencyBeyondLogReturnsNewestCheckpointWithoutProof(TestCluster cluster) throws Exception {
+  void consistencyRequestBeyondLogEndReturnsLatestCheckpointWithoutProof(TestCluster cluster) throws Exception {
     long sequence = put(cluster, "proof/cut");
     EventStore store = cluster.node(cluster.follower()).store();
     TestCluster.await("the log is signed", () -> store.log().head().size() >= sequence);
@@ -188,7 +188,7 @@ class ProofRoutesIT {
   }
 
   @Test
-  void proveRejectsUnknownOrMissingSequence(TestCluster cluster) throws Exception {
+  void inclusionProofRequestRejectsUnknownOrMissingSequenceNumber(TestCluster cluster) throws Exception {
     RawHttps superuser = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
 
     Response unknown = superuser.post(PROVE, "{\"sequence\":123456789}");

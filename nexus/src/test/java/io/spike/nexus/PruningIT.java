@@ -25,7 +25,7 @@ class PruningIT {
   private Path directory = Path.of("");
 
   @Test
-  void leaderPrunesVersionsAndRecordsAfterThirtyDays() throws Exception {
+  void leaderPrunesDeletedValuesAndAuditRecordsAfterThirtyDays() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 1, Map.of("SPIKE_NEXUS_PRUNING_DELAY", "1s"))) {
       RawHttps client = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
       long old = put(cluster, client, "tenants/acme/db");

@@ -28,7 +28,7 @@ class PutPermissionIT {
   }
 
   @Test
-  void putPermissionOnlyWritesVersions(TestCluster cluster) throws Exception {
+  void putPermissionAllowsWritingButNotReadingOrDeleting(TestCluster cluster) throws Exception {
     String id = "spiffe://spike.ist/workload/put-only";
     AuditCaller admin = new AuditCaller(cluster, TestCluster.SUPERUSER);
     AuditCaller app = new AuditCaller(cluster, id);
@@ -63,7 +63,7 @@ class PutPermissionIT {
   }
 
   @Test
-  void policyToolsTreatPutAsSubsetOfWrite(TestCluster cluster) throws Exception {
+  void policyAnalysisTreatsWritePermissionAsIncludingPut(TestCluster cluster) throws Exception {
     String id = "spiffe://spike.ist/workload/put-tools";
     AuditCaller admin = new AuditCaller(cluster, AuditCaller.SCOPED + "put-tools");
     AuditCaller app = new AuditCaller(cluster, id);

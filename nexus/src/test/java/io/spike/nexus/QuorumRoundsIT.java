@@ -47,7 +47,7 @@ class QuorumRoundsIT {
   }
 
   @Test
-  void putNeedsOnlyItsCommit() throws Exception {
+  void successfulPutNeedsNoQuorumRoundTripBesidesCommit() throws Exception {
     String token = login();
     assertRounds(0, 200, "POST", "secret/data/rounds/put", DATA);
     assertRounds(0, 200, "POST", "secret/data/rounds/put", DATA, token);
@@ -58,7 +58,7 @@ class QuorumRoundsIT {
   }
 
   @Test
-  void otherSecretRequestsCatchUpOnce() throws Exception {
+  void readsPatchesAndDeletesNeedOneReadIndexRoundTrip() throws Exception {
     String token = login();
     call(follower, 200, "POST", "secret/data/rounds/other", DATA);
     assertRounds(1, 200, "GET", "secret/data/rounds/other", "", token);
@@ -73,7 +73,7 @@ class QuorumRoundsIT {
   }
 
   @Test
-  void requestsThroughMountAliasCatchUpOnce() throws Exception {
+  void mountAliasRequestsNeedOneReadIndexRoundTrip() throws Exception {
     String token = login();
     assertRounds(1, 200, "POST", "rounds/secret/data/apps/db", DATA, token);
     assertRounds(1, 200, "POST", "secrets/mounts", "{\"tenant\":\"rounds\",\"path\":\"kv\",\"folder\":\"apps\"}",
@@ -84,7 +84,7 @@ class QuorumRoundsIT {
   }
 
   @Test
-  void tokenRequestsCatchUpOnce() throws Exception {
+  void tokenRequestsNeedOneReadIndexRoundTrip() throws Exception {
     String token = login();
     assertRounds(1, 200, "GET", "auth/token/lookup-self", "", token);
     assertRounds(1, 200, "POST", "auth/token/create", "", token);

@@ -63,7 +63,7 @@ class ReadModesIT {
   }
 
   @Test
-  void readAsOfPositionReturnsPastState() throws Exception {
+  void readAtPastLogPositionReturnsStateOfThatTime() throws Exception {
     String path = "{\"path\":\"tenants/time/a\"}";
     String before = put("past/other", "x");
     String one = put("tenants/time/a", "one");
@@ -82,7 +82,7 @@ class ReadModesIT {
   }
 
   @Test
-  void discardedReadResultIsWiped(TestCluster cluster) throws Exception {
+  void plaintextOfDiscardedReadAttemptIsZeroed(TestCluster cluster) throws Exception {
     NexusNode node = cluster.node(cluster.leader());
     Reader reader = new Reader(node.store(), node.raft()::confirmRead, InstantSource.system());
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), node.store().policies()::allowing,
@@ -108,7 +108,7 @@ class ReadModesIT {
   }
 
   @Test
-  void readAsOfTimeUsesLastEntryNotAfterIt() throws Exception {
+  void readAtTimestampSeesOnlyWritesUpToThatTime() throws Exception {
     String path = "{\"path\":\"at/an/instant\"}";
     String one = put("at/an/instant", "one");
     String two = put("at/an/instant", "two");
@@ -124,7 +124,7 @@ class ReadModesIT {
   }
 
   @Test
-  void asOfReadReturnsPrunedButNotErasedValue() throws Exception {
+  void pointInTimeReadReturnsPrunedVersionButNotDestroyedOne() throws Exception {
     String one = put("erased", "v1");
     String two = put("erased", "v2");
     for (int i = 3; i <= 12; i++) {
@@ -152,7 +152,7 @@ class ReadModesIT {
   }
 
   @Test
-  void asOfOutsideLogOrEpochIsRejected() throws Exception {
+  void pointInTimeReadOutsideLogRangeOrEpochIsRejected() throws Exception {
     String newest = put("outside", "x");
     Response future = asOf("1.99999999", LIST, "{}");
     assertThat(future.status()).isEqualTo(400);
@@ -174,7 +174,7 @@ class ReadModesIT {
   }
 
   @Test
-  void atLeastReadSeesWriteOnFollower() throws Exception {
+  void followerReadWithMinimumPositionSeesThatWrite() throws Exception {
     for (int i = 0; i < 15; i++) {
       String written = put("at/least", "v" + i);
       Response response = follower.post(GET, "{\"path\":\"at/least\"}", "X-Spike-Consistency: at-least=" + written);
@@ -186,7 +186,7 @@ class ReadModesIT {
   }
 
   @Test
-  void atLeastUnreachablePositionReturns503Lagging() throws Exception {
+  void readWithUnreachedMinimumPositionReturns503() throws Exception {
     String beyond = put("never/comes", "x").replace("1.", "1.9000000");
     Response response = follower.post(LIST, "{}", "X-Spike-Consistency: at-least=" + beyond);
     assertThat(response.status()).isEqualTo(503);

@@ -68,7 +68,7 @@ class RepeatedWriteIT {
   }
 
   @Test
-  void failedRetryCanBeRetried() throws Exception {
+  void writeRetriedAfterTwoFailuresCreatesOneVersion() throws Exception {
     failWrite(Network.LOSES_RESPONSES, () -> write("repeated/twice", "a"));
     failWrite(Network.FINDS_NO_LEADER, () -> write("repeated/twice", "a"));
     assertThat(write("repeated/twice", "a")).isEqualTo(1);
@@ -110,7 +110,7 @@ class RepeatedWriteIT {
   }
 
   @Test
-  void retryOfDeletedVersionWritesAgainUnlessCas() throws Exception {
+  void retryAfterDeleteWritesNewVersionOrFailsCasCheck() throws Exception {
     for (OptionalLong cas : new OptionalLong[]{ANY, OptionalLong.of(0)}) {
       String path = "repeated/deleted" + cas.isPresent();
       failWrite(Network.LOSES_RESPONSES, () -> caller.write(path, "a", cas));

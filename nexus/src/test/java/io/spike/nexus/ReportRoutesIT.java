@@ -51,7 +51,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void diffShowsOldAndNewStateAndActors(TestCluster cluster) throws Exception {
+  void diffBetweenLogPositionsShowsOldAndNewStateAndAuthors(TestCluster cluster) throws Exception {
     put(cluster, "tenants/diffed/kept");
     put(cluster, "tenants/diffed/gone");
     String begin = allow(cluster, "diffed", TestCluster.OUTSIDER, "a");
@@ -79,7 +79,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void diffIncludesScopeLimitsAndSecretMetadata(TestCluster cluster) throws Exception {
+  void diffIncludesFolderQuotaAndSecretMetadataChanges(TestCluster cluster) throws Exception {
     String begin = put(cluster, "tenants/termed/team/x");
     put(cluster, "termed/x");
     write(cluster, "/v1/tenants/parts?action=update",
@@ -122,7 +122,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void whyNamesRevokingChangeAndNearestPolicies(TestCluster cluster) throws Exception {
+  void denialExplanationNamesRevokingChangeAndAlmostMatchingPolicies(TestCluster cluster) throws Exception {
     String id = TestCluster.OUTSIDER + "/why";
     put(cluster, "why/secret");
     allow(cluster, "why-gave", id, "why/.*");
@@ -159,7 +159,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void whyAttributesDenialToTenantClosure(TestCluster cluster)
+  void denialExplanationNamesOperatorLockoutOfTenantAsCause(TestCluster cluster)
       throws Exception {
     String id = TestCluster.OUTSIDER + "/shut-out";
     put(cluster, "tenants/shut/a");
@@ -183,7 +183,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void simulateReportsLostAndGainedAccess(TestCluster cluster) throws Exception {
+  void policySimulationReportsLostAndGainedAccess(TestCluster cluster) throws Exception {
     String reader = TestCluster.OUTSIDER + "/reads";
     String refused = TestCluster.OUTSIDER + "/refused";
     put(cluster, "simulated/a");
@@ -213,7 +213,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void simulateReportsLostPolicyAdministration(TestCluster cluster) throws Exception {
+  void policySimulationReportsLossOfPolicyManagementAccess(TestCluster cluster) throws Exception {
     String id = TestCluster.OUTSIDER + "/administers";
     allow(cluster, "simulated-acl", id, "spike/system/acl");
     assertThat(cluster.client(0, id).post(POLICIES + "?action=get", "{\"id\":\"simulated-acl\"}").status())
@@ -228,7 +228,7 @@ class ReportRoutesIT {
   }
 
   @Test
-  void simulatedOperatorPolicyGrantsNothingInClosedTenant(TestCluster cluster) throws Exception {
+  void simulatedOperatorPolicyGrantsNothingInTenantClosedToOperators(TestCluster cluster) throws Exception {
     String refused = TestCluster.OUTSIDER + "/closed-out";
     List<String> paths = List.of("tenants/simulated-closed/a", "simulated-open/a");
     for (String path : paths) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ReportsIT {
 
   @Test
-  void everyNodeReportsWholeCluster(TestCluster cluster) throws Exception {
+  void leaderAndFollowerReportStatusOfWholeCluster(TestCluster cluster) throws Exception {
     for (int node : new int[]{cluster.leader(), cluster.follower()}) {
       TestCluster.await("the leader has checked all Keepers", () -> allKeepersHoldShards(cluster, node));
       ClusterAnswer response = report(cluster, node);
@@ -72,7 +72,7 @@ class ReportsIT {
   }
 
   @Test
-  void plainPortServesOnlyProbes(TestCluster cluster) throws Exception {
+  void plainHttpPortServesHealthProbesButNotApi(TestCluster cluster) throws Exception {
     int port = cluster.node(cluster.follower()).healthPort().orElseThrow();
 
     assertThat(probeStatus(port, "/ready")).isEqualTo(200);

@@ -37,7 +37,7 @@ class RestoreIT {
   Path data;
 
   @Test
-  void thresholdOfShardsRestoresAfterTotalOutage() throws Exception {
+  void thresholdOfRecoveryShardsRestoresRootKeyAfterTotalOutage() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       assertThat(cluster.client(0, TestCluster.SUPERUSER)
           .post(SECRETS, "{\"path\":\"db/creds\",\"values\":{\"v\":\"x\"}}").status()).isEqualTo(200);
@@ -83,7 +83,7 @@ class RestoreIT {
   }
 
   @Test
-  void shardsUnsealSealedClusterWithoutKeepers() throws Exception {
+  void recoveryShardsUnsealClusterWhileKeepersAreDown() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       List<byte[]> shards = recover(cluster, 0);
       assertThat(cluster.client(0, TestCluster.SUPERUSER).post("/v1/operator/seal", "{}").status()).isEqualTo(200);
@@ -111,7 +111,7 @@ class RestoreIT {
   }
 
   @Test
-  void recoverAndRestoreRejectOtherRolesAndBadRequests() throws Exception {
+  void shardExportAndSubmissionRejectWrongRolesAndBadRequests() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1, Map.of("SPIKE_NEXUS_SHAMIR_MAX_SHARE_COUNT", "5"))) {
       for (String id : List.of(TestCluster.SUPERUSER, TestCluster.OUTSIDER, RESTORER)) {
         assertResponse(cluster.client(0, id).post(RECOVER, "{}"), 401,

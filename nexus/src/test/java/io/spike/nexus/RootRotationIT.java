@@ -93,7 +93,7 @@ class RootRotationIT {
   }
 
   @Test
-  void oldRecoveryShardsWorkUntilRotationCloses() throws Exception {
+  void oldRecoveryShardsWorkUntilRotationIsFinalized() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       put(cluster, "db", 1);
       List<byte[]> old = recover(cluster);

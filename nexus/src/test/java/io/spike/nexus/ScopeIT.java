@@ -49,7 +49,7 @@ class ScopeIT {
   }
 
   @Test
-  void scopedPilotAdministersOnlyItsTenant() throws Exception {
+  void tenantAdminAdministersOnlyOwnTenant() throws Exception {
     allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/db\"" + VALUES));
     for (String path : new String[]{"tenants/scoped-2/db", "db/scope", "tenants/scoped", "spike/system/acl",
         "spike/system/secret", "spike/system/cipher/exec"}) {
@@ -90,7 +90,7 @@ class ScopeIT {
   }
 
   @Test
-  void scopedPolicyAppliesOnlyToItsTenant(TestCluster cluster) throws Exception {
+  void tenantPolicyAppliesOnlyToItsTenant(TestCluster cluster) throws Exception {
     String app = "spiffe://spike.ist/workload/scoped-app";
     allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/granted\"" + VALUES));
     allowed(superuser.post(SECRETS, "{\"path\":\"tenants/scoped-2/granted\"" + VALUES));
@@ -128,7 +128,7 @@ class ScopeIT {
   }
 
   @Test
-  void onlyPilotAndSuperuserLintTenantPolicies(TestCluster cluster) throws Exception {
+  void onlyTenantAdminAndSuperuserCanLintTenantPolicies(TestCluster cluster) throws Exception {
     String lint = "/v1/acl/lint";
     String own = "{\"tenant\":\"scoped\"}";
     allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/scope-linted/db\"" + VALUES));
@@ -168,7 +168,7 @@ class ScopeIT {
   }
 
   @Test
-  void tenantAuditorSeesOwnEntriesAndMetadataOnly() throws Exception {
+  void tenantAuditorSeesOnlyOwnTenantsLogEntriesAndMetadata() throws Exception {
     long own = sequence(allowed(pilot.post(SECRETS, "{\"path\":\"tenants/scoped/audited\"" + VALUES)));
     long other = sequence(allowed(superuser.post(SECRETS, "{\"path\":\"tenants/scoped-2/audited\"" + VALUES)));
 
@@ -194,7 +194,7 @@ class ScopeIT {
   }
 
   @Test
-  void scopeWithInvalidTenantNameIsDenied(TestCluster cluster) throws Exception {
+  void adminIdWithInvalidTenantNameIsDenied(TestCluster cluster) throws Exception {
     for (String name : new String[]{"Scoped", "scoped_2", "-"}) {
       RawHttps nobody = cluster.client(0, SCOPE + name);
       denied(nobody.post(POLICIES,

@@ -49,7 +49,7 @@ class ScopeLimitRoutesIT {
   }
 
   @Test
-  void limitsAreSetFromAboveAndVisibleWithinScope(TestCluster cluster) throws Exception {
+  void folderQuotaIsSetByParentAdminAndVisibleToFolderAdmin(TestCluster cluster) throws Exception {
     RawHttps tenant = cluster.client(cluster.follower(), SCOPE + "parted");
     RawHttps team = cluster.client(0, SCOPE + "parted/team-a");
     assertThat(put(tenant, "parted/team-a/sub/x").status()).isEqualTo(200);
@@ -81,7 +81,7 @@ class ScopeLimitRoutesIT {
   }
 
   @Test
-  void invalidScopeOrLimitIsRejected(TestCluster cluster) throws Exception {
+  void invalidFolderOrLimitIsRejected(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
     for (String scope : List.of("", "/team-a", "team-a/", "team-a//db")) {
       assertThat(limit(pilot, "parted", scope, "\"secrets\":1").header("X-Spike-Message"))
@@ -110,7 +110,7 @@ class ScopeLimitRoutesIT {
 
   /** Counting other scopes may be slow or fail. */
   @Test
-  void settingLimitCountsOnlyThatScope(TestCluster cluster) throws Exception {
+  void settingQuotaComputesUsageOfThatFolderOnly(TestCluster cluster) throws Exception {
     int follower = cluster.follower();
     NexusNode node = cluster.node(follower);
     RawHttps pilot = cluster.client(follower, TestCluster.SUPERUSER);
@@ -132,7 +132,7 @@ class ScopeLimitRoutesIT {
   }
 
   @Test
-  void everyApiReportsScopeLimitAndUsage(TestCluster cluster) throws Exception {
+  void quotaErrorOnEveryApiReportsFolderLimitAndUsage(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(cluster.follower(), TestCluster.SUPERUSER);
     assertThat(put(pilot, "doors/team-a/x").status()).isEqualTo(200);
     scopes(limit(pilot, "doors", "team-a", "\"secrets\":1"));
@@ -155,7 +155,7 @@ class ScopeLimitRoutesIT {
   }
 
   @Test
-  void concurrentWritesFillScopeExactly(TestCluster cluster) throws Exception {
+  void concurrentWritesReachButNeverExceedFolderQuota(TestCluster cluster) throws Exception {
     RawHttps pilot = cluster.client(0, TestCluster.SUPERUSER);
     assertThat(put(pilot, "raced/team-a/first").status()).isEqualTo(200);
     scopes(limit(pilot, "raced", "team-a", "\"secrets\":10"));

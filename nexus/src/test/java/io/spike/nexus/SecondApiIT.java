@@ -95,7 +95,7 @@ class SecondApiIT {
   }
 
   @Test
-  void bothApisShareSecrets() throws Exception {
+  void pluggedInApiSharesSecretsWithNativeApi() throws Exception {
     Response put = superuser.text("PUT", DATA + "team/db%28main%29", "{\"user\":\"a\"}",
         KvApi.NAMESPACE + ": second-api");
     assertThat(put.status()).as(put.body()).isEqualTo(200);
@@ -127,7 +127,7 @@ class SecondApiIT {
   }
 
   @Test
-  void secondApiAuthorizesItsCallerAndRecordsDenials() throws Exception {
+  void pluggedInApiAuthorizesCallersAndRecordsDenials() throws Exception {
     assertThat(superuser.text("PUT", DATA + "guarded", "{}").status()).isEqualTo(200);
     Response forbidden = outsider.text("GET", DATA + "guarded", "");
     assertThat(forbidden.status()).isEqualTo(403);
@@ -142,7 +142,7 @@ class SecondApiIT {
   }
 
   @Test
-  void requestEndingInErrorReleasesItsAdmission() throws Exception {
+  void requestThatThrowsErrorReleasesItsConcurrencySlot() throws Exception {
     auditListener = _ -> {
       throw new StackOverflowError();
     };
@@ -182,7 +182,7 @@ class SecondApiIT {
   }
 
   @Test
-  void bodylessRequestsDoNotCountAsLarge(TestCluster cluster) throws Exception {
+  void requestsWithoutBodyDoNotCountAgainstLargeRequestLimit(TestCluster cluster) throws Exception {
     int more = 40;
     CompletableFuture<Void> end = new CompletableFuture<>();
     try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2)

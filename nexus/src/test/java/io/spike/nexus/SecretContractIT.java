@@ -275,7 +275,7 @@ class SecretContractIT {
   }
 
   @Test
-  void casZeroMatchesExpiredVersionAndIsIdempotent() throws Exception {
+  void casZeroTreatsExpiredSecretAsAbsentAndIsIdempotent() throws Exception {
     Secret written = new Secret(Api.NATIVE, Target.FOLLOWER_IN_TENANT);
     Secret restored = new Secret(Api.NATIVE, Target.FOLLOWER_IN_TENANT);
     written.putExpired();
@@ -335,7 +335,7 @@ class SecretContractIT {
   }
 
   @Test
-  void replacingExpiredVersionEmitsNoMetadataEvent() throws Exception {
+  void overwritingExpiredVersionEmitsNoMetadataWatchEvent() throws Exception {
     Secret own = new Secret(Api.NATIVE, Target.LEADER);
     Secret byDefault = new Secret(Api.NATIVE, cluster.leader(), "contract-guard");
     own.putExpired();
@@ -373,7 +373,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @EnumSource
-  void asOfReadUsesMetadataOfThatPosition(Target target) throws Exception {
+  void pointInTimeReadUsesMetadataOfThatTime(Target target) throws Exception {
     Secret secret = new Secret(Api.NATIVE, target);
     secret.configure("{'custom_metadata':{'owner':'old'},'delete_version_after':'1ms'}");
     String written = "X-Spike-As-Of: " + ok(secret.put("first")).header(POSITION);
@@ -397,7 +397,7 @@ class SecretContractIT {
 
   @ParameterizedTest
   @MethodSource("everywhere")
-  void watchReportsMetadataAndExpiryOnRequest(Api api, Target target) throws Exception {
+  void watchReportsMetadataChangesAndExpiryOnlyIfRequested(Api api, Target target) throws Exception {
     Secret secret = new Secret(api, target);
     try (Lines all = secret.watch(ALL_KINDS); Lines released = secret.watch("")) {
       line(all);
@@ -465,7 +465,7 @@ class SecretContractIT {
   }
 
   @Test
-  void watchLoadsOnlyReadableSecretsUpToLimit() throws Exception {
+  void expiryWatchCountsOnlyReadableSecretsAgainstItsLimit() throws Exception {
     String id = TestCluster.OUTSIDER + "/contract-limit";
     Secret first = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");
     Secret second = new Secret(Api.NATIVE, cluster.leader(), "contract-limit");

@@ -156,7 +156,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void writeReportsLostKeysAndNeighbours() throws Exception {
+  void writeReportsDroppedKeysAndSimilarExistingPaths() throws Exception {
     assertThat(ok(WRITE, "{'path':'lost/a','values':{'a':'1','b':'2'}}"))
         .isEqualTo("{'version':1,'lostKeys':[],'neighbours':[]}");
     assertThat(ok(WRITE, "{'path':'lost/a','values':{'b':'3'}}"))
@@ -179,7 +179,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void writeReportsLostKeysWithMaxVersionsOne() throws Exception {
+  void writeReportsDroppedKeysEvenWhenOnlyOneVersionIsKept() throws Exception {
     ok("/v1/operator/import", "{'path':'lost/one','version':1,'createdTime':'2026-01-01T00:00:00Z','maxVersions':1,"
         + "'secretCreatedTime':'2026-01-01T00:00:00Z','values':{'a':'1','b':'2'}}");
     assertThat(ok(WRITE, "{'path':'lost/one','values':{'b':'3'}}")).contains("'lostKeys':['a']");
@@ -187,7 +187,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void namesSupportFoldersPaginationAndSubstringSearch() throws Exception {
+  void listingSupportsFoldersPaginationAndSubstringSearch() throws Exception {
     for (String path : List.of("find/a", "find/b/one", "find/b/two", "find/c/x/y", "find/Caf\u00e9")) {
       ok(WRITE, "{'path':'" + path + "','values':{}}");
     }
@@ -202,7 +202,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void namesShowOnlyPermittedSecrets(TestCluster cluster) throws Exception {
+  void listingShowsOnlyPermittedSecrets(TestCluster cluster) throws Exception {
     ok(WRITE, "{'path':'seen/a','values':{}}");
     ok(WRITE, "{'path':'seen/b','values':{}}");
     ok(WRITE, "{'path':'unseen/a','values':{}}");
@@ -241,7 +241,7 @@ class SecretEditRoutesIT {
   }
 
   @Test
-  void asOfPagesSkipLaterPathsWithoutCountingThem(TestCluster cluster) throws Exception {
+  void pointInTimeListingSkipsNewerSecretsWithoutUsingScanLimit(TestCluster cluster) throws Exception {
     for (String name : List.of("b", "e")) {
       ok(WRITE, "{'path':'earlier/" + name + "','values':{}}");
     }

@@ -38,7 +38,7 @@ class SecretJsonRoutesIT {
   }
 
   @Test
-  void jsonRoundTripsExactlyAndAsStringsOnSpikeRoute() throws Exception {
+  void jsonValuesRoundTripExactlyAndReadAsStringsOnLegacyRoute() throws Exception {
     ok(WRITE, "{'path':'typed/a', 'data': " + DOCUMENT.replace(",", " ,\n") + " , 'cas':0}");
 
     assertThat(ok(READ, "{'path':'typed/a'}")).isEqualTo("{'version':1,'data':" + DOCUMENT + "}");
@@ -74,7 +74,7 @@ class SecretJsonRoutesIT {
   }
 
   @Test
-  void updateChangesOnlyNamedSettings() throws Exception {
+  void metadataUpdateChangesOnlyNamedSettings() throws Exception {
     assertThat(ok(WRITE_METADATA, "{'path':'typed/meta','maxVersions':2,'casRequired':true,"
         + "'deleteVersionAfter':'90m','customMetadata':{'a':'1','b':'2'}}")).contains("has no current version");
     assertThat(post(WRITE, "{'path':'typed/meta','data':{}}").status()).isEqualTo(400);
@@ -94,7 +94,7 @@ class SecretJsonRoutesIT {
   }
 
   @Test
-  void tenantDefaultsAreReportedOnlyAsWarnings() throws Exception {
+  void metadataWriteWarnsWhenTenantDefaultsOverrideSecretSettings() throws Exception {
     ok(WRITE, "{'path':'tenants/typed/a','data':{}}");
     post("/v1/typed/secret/config", "{'max_versions':20,'cas_required':true,'delete_version_after':'1h'}");
 

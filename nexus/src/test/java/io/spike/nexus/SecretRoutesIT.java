@@ -53,7 +53,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void responsesCarrySpikeAndExtensionHeaders(TestCluster cluster) throws Exception {
+  void responsesCarryNoCacheRequestIdPositionAndLeaderHeaders(TestCluster cluster) throws Exception {
     int node = cluster.follower();
     Response response = follower.post(PUT, "{\"path\":\"headers\",\"values\":{}}", "X-Spike-Request-Id: my id/1");
 
@@ -69,7 +69,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void missingValuesReadAsNullAndEmptyAsEmpty() throws Exception {
+  void omittedValuesReadBackAsNullAndEmptyMapAsEmpty() throws Exception {
     assertResponse(follower.post(PUT, "{\"path\":\"empty\"}"), 200, "{}");
     assertResponse(get("empty", 0), 200, "{\"data\":null}");
     assertResponse(follower.post(PUT, "{\"path\":\"empty\",\"values\":{}}"), 200, "{}");
@@ -127,7 +127,7 @@ class SecretRoutesIT {
   }
 
   @Test
-  void metadataShowsAllVersionsIfRequestedOneIsLive() throws Exception {
+  void metadataListsAllVersionsUnlessRequestedVersionIsDeleted() throws Exception {
     put("meta", "one");
     put("meta", "two");
     follower.post(DELETE, "{\"path\":\"meta\",\"versions\":[1]}");

@@ -78,7 +78,7 @@ class TenantErasureIT {
   }
 
   @Test
-  void erasureRemovesTenantFromAllFilesAndIsCertified() throws Exception {
+  void erasureRemovesTenantFromAllFilesAndRecordsCompletion() throws Exception {
     try (TestCluster cluster = TestCluster.ready(directory, 3, Map.of("SPIKE_NEXUS_RAFT_SNAPSHOT_ENTRIES", "5"))) {
       RawHttps pilot = cluster.client(cluster.leader(), TestCluster.SUPERUSER);
       put(pilot, "tenants/gone/a");

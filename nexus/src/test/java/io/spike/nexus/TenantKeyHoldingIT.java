@@ -131,7 +131,7 @@ class TenantKeyHoldingIT {
   }
 
   @Test
-  void heldTenantNeedsHolderShardsAfterFullRestart() throws Exception {
+  void tenantWithOwnKeyNeedsKeyHolderShardsAfterFullRestart() throws Exception {
     SortedMap<Integer, byte[]> shards = shareSet(2, 3);
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps operator = cluster.client(0, TestCluster.SUPERUSER);
@@ -190,7 +190,7 @@ class TenantKeyHoldingIT {
   }
 
   @Test
-  void nodeWithoutHeldKeyReturns503ToWorkloads() throws Exception {
+  void nodeMissingTenantManagedKeyReturns503ToWorkloads() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps own = cluster.client(0, TENANT_PILOT);
       put(cluster.client(0, TestCluster.SUPERUSER), "tenants/held/db");
@@ -218,7 +218,7 @@ class TenantKeyHoldingIT {
   }
 
   @Test
-  void auditReturns503WhileHeldKeyMayBeOnStoppedNode() throws Exception {
+  void auditQueryReturns503WhileStoppedNodeMayHoldTenantKey() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       RawHttps operator = cluster.client(0, TestCluster.SUPERUSER);
       Response written = operator.post(SECRETS, "{\"path\":\"tenants/held/team/db\",\"values\":{}}");

@@ -225,7 +225,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void legacyPathSurvivesMove(TestCluster source) throws Exception {
+  void secretWithNowInvalidPathSurvivesMove(TestCluster source) throws Exception {
     RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     String path = "{\"path\":\"tenants/spaced/a//b \"";
@@ -240,7 +240,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void workloadSecretKeepsBindingOrIsSkipped(TestCluster source) throws Exception {
+  void importKeepsSecretsSpiffeIdBindingOrSkipsSecretOnConflict(TestCluster source) throws Exception {
     RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     // Three versions of this size do not fit into one chunk.
@@ -263,7 +263,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void moveCarriesRetentionAndReportsHeldKey(TestCluster source) throws Exception {
+  void moveCopiesAuditRetentionAndReportsTenantManagedKeyAsOmitted(TestCluster source) throws Exception {
     RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     String recipient = line(to, "/v1/tenants/import-key");
@@ -317,7 +317,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void importedRetentionDoesNotExpireExistingRecords(TestCluster source, @TempDir Path own)
+  void importedAuditRetentionDoesNotExpireExistingRecords(TestCluster source, @TempDir Path own)
       throws Exception {
     RawHttps from = source.client(source.leader(), TestCluster.SUPERUSER);
     post(from, "/v1/tenants", "{\"name\":\"old\"}");
@@ -339,7 +339,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void importSkipsLimitsOfInvalidScopes(TestCluster source) throws Exception {
+  void importSkipsQuotasOfInvalidFolderPaths(TestCluster source) throws Exception {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     TenantChunks from = source.node(0).store().tenantChunks();
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
@@ -365,7 +365,7 @@ class TenantMoveIT {
 
   /** Whoever has the export file may know every secret in it. */
   @Test
-  void exportCountsAsReadOfAllExistingSecrets(TestCluster source) throws Exception {
+  void exportIsAuditedAsReadOfAllExistingSecrets(TestCluster source) throws Exception {
     String pilot = SCOPED + "leaked";
     RawHttps admin = source.client(source.follower(), TestCluster.SUPERUSER);
     put(admin, "tenants/leaked/a", "1");
@@ -391,7 +391,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void exportBeforeTenantClosureCreatesRotationDebt(TestCluster source) throws Exception {
+  void secretsExportedByOperatorNeedRotationAfterOperatorLockout(TestCluster source) throws Exception {
     RawHttps admin = source.client(source.follower(), TestCluster.SUPERUSER);
     put(source.client(0, SCOPED + "owed"), "tenants/owed/a", "1");
     export(admin, "owed", line(targetCluster.client(0, TestCluster.SUPERUSER), "/v1/tenants/import-key"));
@@ -503,7 +503,7 @@ class TenantMoveIT {
   }
 
   @Test
-  void importGivesOperatorNoAccessToClosedTenant(TestCluster source) throws Exception {
+  void importCannotGiveOperatorAccessToTenantClosedToOperators(TestCluster source) throws Exception {
     RawHttps to = targetCluster.client(0, TestCluster.SUPERUSER);
     post(to, "/v1/tenants", "{\"name\":\"back-door\",\"closedToOperator\":true}");
     post(to, "/v1/tenants/grants", "{\"name\":\"back-door\",\"reason\":\"import\",\"seconds\":600}");

@@ -55,7 +55,7 @@ class TenantRestoreIT {
   }
 
   @Test
-  void restoreWritesNewVersionsAndReportsLostOnes() throws Exception {
+  void pointInTimeRestoreWritesNewVersionsAndReportsDestroyedOnes() throws Exception {
     put("tenants/back/changed", "1");
     put("tenants/back/deleted", "1");
     put("tenants/back/destroyed", "1");

@@ -129,7 +129,7 @@ class TenantRotationIT {
   }
 
   @Test
-  void keyRotatesAfterEntryLimit() throws Exception {
+  void tenantKeyRotatesAfterConfiguredNumberOfLogEntries() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       EventStore store = cluster.node(0).store();
       InstantSource clock = InstantSource.system();
@@ -151,7 +151,7 @@ class TenantRotationIT {
   }
 
   @Test
-  void rotationChecksRequestAndCoversSystemTenant() throws Exception {
+  void rotationRejectsBadRequestsAndWorksForSystemTenant() throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 1)) {
       assertThat(cluster.client(0, TestCluster.OUTSIDER).post(ROTATE, "{\"key\":\"tenant\"}").status()).isEqualTo(401);
       assertThat(rotate(cluster, "nobody").status()).isEqualTo(404);

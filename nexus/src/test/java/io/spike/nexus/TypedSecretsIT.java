@@ -127,7 +127,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void onlyBoundWorkloadAndAdminsReadWorkloadSecret() throws Exception {
+  void secretBoundToWorkloadIsReadableOnlyByItAndAdmins() throws Exception {
     String unbound = create("db", RAW).header(POSITION);
     ok(write(admin, path, boundToShop, ""));
     assertThat(reads(client(shopId))).as("a binding grants nothing").extracting(Response::status).containsOnly(401,
@@ -154,7 +154,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void callerWithoutReadAccessCannotRebindSecret() throws Exception {
+  void callerWithoutReadAccessCannotChangeSecretsWorkloadBinding() throws Exception {
     create("db", boundToShop);
     RawHttps other = granted("other", "'super'");
     assertThat(write(other, path, RAW, "").status()).isEqualTo(401);
@@ -173,7 +173,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void reusedPatchIdDoesNotConfirmGuessedValue() throws Exception {
+  void reusingRequestIdDoesNotRevealWhetherGuessedValueIsCorrect() throws Exception {
     create("db", boundToShop);
     RawHttps other = granted("other", "'super'");
     String id = "X-Spike-Request-Id: guess";
@@ -185,7 +185,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void tenantRestoreConflictsWithChangedBinding() throws Exception {
+  void tenantRestoreReportsConflictIfWorkloadBindingChanged() throws Exception {
     String before = create("db", boundToShop).header(POSITION);
     ok(write(admin, path, "{'type':'workload','spiffeId':'" + workload("other") + "'}", ",'data':{'value':'new'}"));
 
@@ -195,7 +195,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void reportsRespectWorkloadBinding() throws Exception {
+  void accessReportsShowBoundSecretAsDeniedToOtherWorkloads() throws Exception {
     create("db", RAW);
     RawHttps other = granted("other", "'read'");
     assertReadable(granted("shop", "'read'"));
@@ -255,7 +255,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void validityUsesAsOfTimeAndWatchReportsExpiry() throws Exception {
+  void pointInTimeReadHonorsValidityPeriodAndWatchReportsExpiry() throws Exception {
     RawHttps shop = granted("shop", "'read'");
     String written = create("db", RAW).header(POSITION);
     try (RawHttps.Lines watch = shop.lines("/v1/watch?include=expiry&from=" + written + "&path=" + path)) {
@@ -299,7 +299,7 @@ class TypedSecretsIT {
   }
 
   @Test
-  void revisionMakesWriteConditionalAndIdempotent() throws Exception {
+  void writeWithExpectedRevisionIsConditionalAndIdempotent() throws Exception {
     // Metadata that was deleted again leaves a record behind, but no secret.
     ok(write(admin, path, boundToShop, ""));
     ok(vault(admin, "DELETE", "metadata", ""));

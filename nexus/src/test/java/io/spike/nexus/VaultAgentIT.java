@@ -171,7 +171,7 @@ class VaultAgentIT {
   }
 
   @Test
-  void cliWarnsOnlyAboutExplicitParameters() throws Exception {
+  void vaultCliGetsNoWarningsForItsDefaultParameters() throws Exception {
     String periodic = run("token", "create", "-period=1m", "-explicit-max-ttl=1h", "-field=token");
     assertThat(text(call(admin, 200, "GET", "auth/token/lookup-self", "", "X-Vault-Token: " + periodic), "data",
         "creation_ttl")).isEqualTo("60");

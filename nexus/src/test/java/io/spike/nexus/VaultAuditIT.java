@@ -69,7 +69,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void subkeysIsNotRecordedAsValueRead() throws Exception {
+  void subkeysRequestIsNotAuditedAsValueRead() throws Exception {
     call(admin, 200, "POST", "secret/data/vault-audit/keys", DATA);
     String request = text(call(admin, 200, "GET", "secret/subkeys/vault-audit/keys", ""), "request_id");
 
@@ -96,7 +96,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void tokenOutsideItsTenantIsRecordedAsConfined() throws Exception {
+  void tokenUsedOutsideItsTenantIsAuditedWithDenialReason() throws Exception {
     String id = WORKLOAD + "confined";
     String svid = cluster.authority().issueJwt(SpiffeId.parse(id), List.of(TestCluster.JWT_AUDIENCE));
 
@@ -135,7 +135,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void tokenPresenterCreatesRotationDebt() throws Exception {
+  void secretReadWithBorrowedTokenIsFlaggedForRotation() throws Exception {
     String owner = WORKLOAD + "owner";
     String presenter = WORKLOAD + "presenter";
     String path = "vault-audit/presented";
@@ -165,7 +165,7 @@ class VaultAuditIT {
   }
 
   @Test
-  void foreignTokenUseIsRecordedForBothIdentities() throws Exception {
+  void borrowedTokenUseIsAuditedForBothOwnerAndUser() throws Exception {
     String thief = WORKLOAD + "thief";
     String path = "secret/data/vault-audit/stolen";
     String token = tokenHeader(call(admin, 200, "POST", "auth/cert/login", ""));

@@ -149,7 +149,7 @@ class VaultClientsIT {
 
   /** A Java client presents no certificate if the server names authorities and its own is not among them. */
   @Test
-  void certificateRequestNamesNoAuthorities() throws Exception {
+  void tlsClientCertificateRequestListsNoAcceptedCas() throws Exception {
     AtomicReference<Object> named = new AtomicReference<>();
     KeyManager none = (KeyManager) Proxy.newProxyInstance(getClass().getClassLoader(),
         new Class<?>[]{X509KeyManager.class}, (_, method, given) -> {

@@ -94,7 +94,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void spikeApiReturnsNonStringsAsJsonText() throws Exception {
+  void legacyApiReturnsNonStringValuesAsJsonText() throws Exception {
     call(200, "POST", "secret/data/vf/forms",
         "{\"data\":{\"s\":\"1\",\"n\":1234567890123456789,\"d\":1.10,\"b\":true,\"z\":null,\"o\":{\"a\":[1,\"x\"]}}}");
     assertThat(superuser.post(SPIKE + "?action=get", "{\"path\":\"vf/forms\"}").body()).isEqualTo(
@@ -108,7 +108,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void indexAheadOfClusterReturns412() throws Exception {
+  void vaultIndexHeaderAheadOfClusterReturns412() throws Exception {
     String seen = call(200, "POST", "secret/data/vf/seen", "{\"data\":{}}").header("X-Vault-Index");
     call(200, "GET", "secret/data/vf/seen", "", "X-Vault-Index: " + seen);
     call(200, "GET", "secret/data/vf/seen", "", "X-Vault-Index: djE6YWJj");
@@ -240,7 +240,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void undeleteRestartsLifetimeOfLiveVersion() throws Exception {
+  void undeleteRestartsTtlOfVersionThatWasNotDeleted() throws Exception {
     call(204, "PUT", "secret/metadata/vf/pending", "{\"delete_version_after\":\"1h\"}");
     call(200, "POST", "secret/data/vf/pending", "{\"data\":{}}");
     String[] end = {"data", "metadata", "deletion_time"};
@@ -251,7 +251,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void undeleteAppliesCurrentLifetime() throws Exception {
+  void undeleteAppliesCurrentDeleteVersionAfterSetting() throws Exception {
     String[] end = {"data", "metadata", "deletion_time"};
     call(204, "PUT", "secret/metadata/vf/today", "{\"delete_version_after\":\"1h\"}");
     call(200, "POST", "secret/data/vf/today", "{\"data\":{}}");
@@ -269,7 +269,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void folderPathIsNotSecret() throws Exception {
+  void pathWithTrailingSlashCannotBeReadOrWritten() throws Exception {
     assertThat(call(404, "GET", "secret/data/vf/", "").body()).contains("Invalid path for a versioned K/V");
     assertThat(call(400, "POST", "secret/data/vf/", "{\"data\":{}}").body()).contains("ending in '/'");
   }
@@ -295,7 +295,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void listReturnsOneLevelAndScanAll() throws Exception {
+  void listReturnsDirectChildrenAndScanReturnsAllDescendants() throws Exception {
     for (String name : List.of("b", "a", "a/below", "c/d/e")) {
       call(200, "POST", "secret/data/vfl/" + name, "{\"data\":{}}");
     }
@@ -318,7 +318,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void emptyTenantListReturns404OnlyToItsAdmin(TestCluster cluster) throws Exception {
+  void listingEmptyTenantReturns404ToItsAdminAnd403ToOthers(TestCluster cluster) throws Exception {
     assertThat(superuser.post("/v1/tenants", "{\"name\":\"vf-empty\"}").status()).isEqualTo(200);
     for (Map.Entry<String, Integer> each : Map.of("vf-empty", 404, "vf-empty/role/auditor", 403, "vf-other", 403)
         .entrySet()) {
@@ -407,7 +407,7 @@ class VaultKvApiIT {
   }
 
   @Test
-  void unsupportedRoutesNameAlternative() throws Exception {
+  void unsupportedRouteErrorSuggestsAlternative() throws Exception {
     Map<String, String> alternatives = Map.ofEntries(Map.entry("sys/unseal", "'spike' command"),
         Map.entry("sys/storage/raft/configuration", "'spike' command"), Map.entry("sys/audit/file", "'spike audit'"),
         Map.entry("sys/policies/acl/x", "'spike policy'"), Map.entry("sys/policy", "'spike policy'"),

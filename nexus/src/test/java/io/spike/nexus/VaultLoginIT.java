@@ -114,7 +114,7 @@ class VaultLoginIT {
   }
 
   @Test
-  void childTokenRejectsRestrictionsAndExpiresWithParent() throws Exception {
+  void childTokenRejectsPolicyOrUseLimitsAndExpiresWithParent() throws Exception {
     String login = text(cluster.client(0, TestCluster.SUPERUSER).text("POST", "/v1/auth/cert/login", "").body(), "auth",
         "client_token");
     for (String restriction : List.of("{\"policies\":[\"read-only\"]}", "{\"policies\":\"read-only\"}",

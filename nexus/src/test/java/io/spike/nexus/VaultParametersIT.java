@@ -60,7 +60,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void cappedDurationIsReported() throws Exception {
+  void cappedTokenTtlIsReported() throws Exception {
     Response created = create("{\"ttl\":\"48h\"}");
     assertThat(text(created, "warnings")).isEqualTo("[\"TTL of \\\"48h0m0s\\\" exceeded the effective max_ttl of"
         + " \\\"1h0m0s\\\"; TTL value is capped accordingly\"]");
@@ -85,7 +85,7 @@ class VaultParametersIT {
   }
 
   @Test
-  void onlySelfRoutesActOnCallersToken() throws Exception {
+  void revokeAndRenewActOnCallersTokenOnlyThroughSelfRoutes() throws Exception {
     String own = tokenHeader(create("{}"));
     Response other = create("{}");
 

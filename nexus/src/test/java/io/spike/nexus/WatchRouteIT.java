@@ -136,7 +136,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void closingTenantEndsWatchesAllowedByOperatorPolicy(TestCluster cluster) throws Exception {
+  void lockingOutOperatorsEndsWatchesAllowedByOperatorPolicy(TestCluster cluster) throws Exception {
     String id = TestCluster.OUTSIDER + "/closed-out";
     put(cluster, "tenants/closing/x");
     allow(cluster, "closed-out", id, "tenants/closing/.*");
@@ -163,7 +163,7 @@ class WatchRouteIT {
   }
 
   @Test
-  void unavailableTenantIsSkippedAndReplayedAfterResume(TestCluster cluster)
+  void watchSkipsSuspendedOrSealedTenantAndReplaysItOnceAvailable(TestCluster cluster)
       throws Exception {
     String begin = put(cluster, "tenants/watch-shut/one");
     put(cluster, "tenants/watch-shut/two");
@@ -193,7 +193,7 @@ class WatchRouteIT {
 
   @Test
   @Tag("faults")
-  void globalWatchWaitsForTenantKeysOrSeal(@TempDir Path data) throws Exception {
+  void clusterWideWatchWaitsUntilTenantKeyArrivesOrTenantIsSealed(@TempDir Path data) throws Exception {
     try (TestCluster cluster = TestCluster.ready(data, 3)) {
       String begin = put(cluster, "first");
       put(cluster, "tenants/held/db");

@@ -45,12 +45,12 @@ class WireExchangesIT {
   private final Map<String, String> captures = new HashMap<>();
 
   @TestFactory
-  Stream<DynamicTest> exchangesMatchRecording() throws Exception {
+  Stream<DynamicTest> httpResponsesMatchRecordedBytes() throws Exception {
     return replay(TestCluster.ready(directory, 1), "exchanges.txt");
   }
 
   @TestFactory
-  Stream<DynamicTest> liteModeExchangesMatchRecording() throws Exception {
+  Stream<DynamicTest> encryptionOnlyModeResponsesMatchRecordedBytes() throws Exception {
     TestCluster cluster = TestCluster.uninitialized(directory, 1, TestCluster.LITE);
     cluster.leader();
     return replay(cluster, "exchanges-lite.txt");
@@ -107,7 +107,7 @@ class WireExchangesIT {
   }
 
   @Test
-  void exchangeCountDoesNotShrink() {
+  void numberOfRecordedRequestsDoesNotShrink() {
     int all = WireExchange.of("exchanges.txt").size() + WireExchange.of("exchanges-lite.txt").size();
     System.out.println(all + " wire exchanges as recorded");
     assertThat(all).isGreaterThanOrEqualTo(MIN_EXCHANGES);

@@ -27,7 +27,7 @@ class WrongClockIT {
 
   @ParameterizedTest(name = "{0} hours ahead, leads: {1}")
   @CsvSource({"24, true", "24, false", "-24, true", "-24, false"})
-  void skewedNodeWritesWithBoundedValidity(long hours, boolean leads, TestCluster cluster)
+  void nodeWithSkewedClockWritesWithExpiryBoundedByLogTime(long hours, boolean leads, TestCluster cluster)
       throws Exception {
     NexusNode node = cluster.node(leads ? cluster.leader() : cluster.follower());
     // Advance log time to now, so that nothing expires only because the cluster was idle.

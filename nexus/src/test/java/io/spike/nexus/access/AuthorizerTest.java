@@ -172,7 +172,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void decisionsMatchSpikeTruthTable() {
+  void everyRoleOperationAndPolicyCombinationGivesExpectedDecision() {
     Roles roles = Roles.from(Map.of());
     List<Subject> callers = new ArrayList<>(List.of(new Subject(null, null)));
     Arrays.stream(Role.values()).forEach(role -> callers.add(new Subject(role, null)));
@@ -222,7 +222,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void policyCannotWidenScope() {
+  void policyCannotGrantTenantAdminAccessOutsideTenant() {
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), lookupWith(new Policy("", Permission.SUPER)),
         _ -> Optional.empty());
     for (boolean auditor : new boolean[]{false, true}) {
@@ -248,7 +248,7 @@ class AuthorizerTest {
 
   /** A new operation is denied to nested scopes until its service enforces them. */
   @Test
-  void nestedScopeNeverExceedsItsTenant() {
+  void folderAdminNeverHasMoreAccessThanTenantAdmin() {
     for (Policy policy : List.of(new Policy("", null), new Policy("", Permission.SUPER),
         new Policy("pepsi", Permission.SUPER))) {
       Authorizer authorizer = new Authorizer(Roles.from(Map.of()), lookupWith(policy), _ -> Optional.empty());
@@ -276,7 +276,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void invalidScopeIsDeniedDespitePolicies() {
+  void adminIdWithInvalidScopeIsDeniedDespitePolicies() {
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), lookupWith(new Policy("", Permission.SUPER)),
         _ -> Optional.empty());
     for (String path : List.of("pepsi/role/superuser", "pepsi/role/auditr", "Pepsi", "pepsi_2")) {
@@ -295,7 +295,7 @@ class AuthorizerTest {
   }
 
   @Test
-  void superRequiresSuperuserOrSuperPolicy() {
+  void superPermissionRequiresSuperuserRoleOrPolicyGrantingIt() {
     Roles roles = Roles.from(Map.of());
     Access access = new Access(principal(WORKLOAD), Operation.SECRET_GET, "db");
     for (Permission permission : Permission.values()) {
@@ -312,7 +312,7 @@ class AuthorizerTest {
 
   /** The overload that explain uses must decide as a real request would. */
   @Test
-  void liteWorkloadMayOnlyExecuteCipher() {
+  void encryptionOnlyRoleMayOnlyEncryptAndDecrypt() {
     SpiffeId lite = SpiffeId.parse("spiffe://spike.ist" + Role.LITE.path());
     Authorizer authorizer = new Authorizer(Roles.from(Map.of()), (_, _, _) -> Optional.empty(), _ -> Optional.empty());
     for (Permission required : Permission.values()) {

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class OperationTest {
 
   @Test
-  void writeResponseIsNeverDroppedUnderLoad() {
+  void onlyReadResponsesMayBeDroppedUnderLoad() {
     assertThat(Operation.SECRET_GET.maySkipResponse()).isTrue();
     assertThat(Operation.SECRET_PUT.maySkipResponse()).isFalse();
   }
 
   /** A new operation is recorded unless it is added to this list. */
   @Test
-  void onlyListedOperationsAreUnrecorded() {
+  void onlyAllowlistedOperationsAreExemptFromAudit() {
     assertThat(Arrays.stream(Operation.values()).filter(operation -> !operation.isRecorded()))
         .containsExactlyInAnyOrder(
             Operation.HEALTH_READ, Operation.CLUSTER_READ, Operation.CHECKPOINT_READ, Operation.CAPABILITIES_READ,

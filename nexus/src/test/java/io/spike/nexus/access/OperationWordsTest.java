@@ -34,7 +34,7 @@ class OperationWordsTest {
 
   @ParameterizedTest
   @EnumSource
-  void entryKindMapsToWritingOperation(EntryKind kind) {
+  void everyNonInternalLogEntryKindMapsToApiOperationName(EntryKind kind) {
     assertThat(WORDS.contains(OperationNames.of(kind))).isEqualTo(!INTERNAL_KINDS.contains(kind));
   }
 
@@ -43,7 +43,7 @@ class OperationWordsTest {
   }
 
   @Test
-  void sharedEntryKindMapsByContent() {
+  void logEntryKindUsedBySeveralOperationsIsNamedByContent() {
     assertThat(List.of(changed(TenantSetting.SUSPENDED, 1), changed(TenantSetting.SUSPENDED, 0),
         changed(TenantSetting.SEALED, 1), changed(TenantSetting.SEALED, 0),
         changed(TenantSetting.CLOSED_TO_OPERATOR, 1), changed(TenantSetting.CLOSED_TO_OPERATOR, 0),

@@ -28,7 +28,7 @@ class PrincipalTest {
       "/spike/pilot/scope/tenants/pepsi/role/auditor,pepsi", "/tenants/pepsi/app,''", "/tenant,''",
       "/ns/tenant/sa/pepsi,''", "/workload/tenant/pepsi/app,''", "/spike/pilot/role/superuser,''",
       "/tenant/UPPER/app,UPPER"})
-  void tenantIsParsedFromPathPrefix(String path, String tenant) {
+  void tenantIsParsedFromSpiffeIdPathPrefix(String path, String tenant) {
     assertThat(Principal.of(Roles.from(Map.of()), SpiffeId.parse("spiffe://example.org" + path)).tenant())
         .isEqualTo(tenant);
     assertThat(principal(path).tenant()).isEqualTo(tenant);
@@ -40,7 +40,7 @@ class PrincipalTest {
       "/acme/role/auditor/pod-1, tenants/acme, true", "/acme-archive, tenants/acme-archive, false",
       "/acme/team-a/api, tenants/acme/team-a/api, false", "/acme/team-a/role/auditor, tenants/acme/team-a, true",
       "/acme/roles, tenants/acme/roles, false"})
-  void scopedIdHasScopeAndNoRole(String below, String path, boolean auditor) {
+  void tenantAdminIdHasPathScopeButNoGlobalRole(String below, String path, boolean auditor) {
     Principal pilot = principal(SCOPES + below);
     assertThat(pilot.scope()).contains(new Scope(path, auditor));
     assertThat(Role.values()).noneMatch(pilot::has);
@@ -49,21 +49,21 @@ class PrincipalTest {
   @ParameterizedTest
   @ValueSource(strings = {"/spike/pilot/scope", "/spike/pilot/scope/tenants2/acme", "/x/spike/pilot/scope/tenants/acme",
       "/spike/pilot/role/superuser"})
-  void lookalikePathHasNoScope(String path) {
+  void idThatOnlyResemblesTenantAdminIdHasNoScope(String path) {
     assertThat(principal(path).scope()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "/acme/role", "/acme/role/superuser", "/acme/role/auditor2",
       "/acme/team-a/role", "/acme/team-a/role/superuser", "/acme/team-a/role/auditors"})
-  void missingTenantOrUnknownRoleYieldsEmptyScope(String below) {
+  void adminIdWithoutTenantOrWithUnknownRoleGetsEmptyScope(String below) {
     Principal pilot = principal(SCOPES + below);
     assertThat(pilot.scope()).contains(new Scope("", true));
     assertThat(pilot.tenant()).isEmpty();
   }
 
   @Test
-  void scopesAndRolesRequirePilotTrustRoot() {
+  void adminScopesAndRolesApplyOnlyUnderConfiguredTrustRoot() {
     Roles roots = Roles.from(Map.of("SPIKE_TRUST_ROOT_PILOT", "example.org/site/a,other.org"));
     for (String root : List.of("example.org/site/a", "other.org")) {
       assertThat(Principal.of(roots, SpiffeId.parse("spiffe://" + root + SCOPES + "/acme")).scope())
@@ -89,7 +89,7 @@ class PrincipalTest {
   }
 
   @Test
-  void scopeTenantIsFirstSegment() {
+  void scopePathSplitsIntoTenantAndFolderPrefix() {
     assertThat(new Scope("tenants/acme/team-a", false).tenant()).isEqualTo("acme");
     assertThat(new Scope("tenants/acme/team-a", false).prefixInTenant()).isEqualTo("team-a/");
     assertThat(new Scope("tenants/acme", false).prefixInTenant()).isEmpty();

@@ -60,7 +60,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void unwrittenAggregateIsKept() {
+  void aggregateThatFailedToWriteKeepsItsCount() {
     for (int i = 0; i < 12; i++) {
       windows.admit(denial("a", SECOND + i));
     }
@@ -91,7 +91,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void unwrittenDenialsAggregateUnderLastRequestId() {
+  void denialsThatFailedToWriteAreAggregatedUnderLastRequestId() {
     for (int i = 0; i < 3; i++) {
       Denial each = denial("a", SECOND + i);
       assertThat(windows.admit(each)).isTrue();
@@ -137,7 +137,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void overflowIsCountedPerTenantAndSurvivesFailedFlush() {
+  void denialsBeyondAggregateLimitAreCountedPerTenantDespiteFailedFlush() {
     for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 5; i++) {
       windows.putBack(denial("a", "secret get", "tenants/acme/" + i));
     }
@@ -155,7 +155,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void overflowOutsideTenantsIsSeparateFromUnknownTenant() {
+  void excessDenialsOnSystemPathsAndUntrackedTenantsAreCountedSeparately() {
     for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 3; i++) {
       windows.putBack(denial("a", "secret get", "db/" + i));
     }
@@ -170,7 +170,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void overflowNamesTokenPresenter() {
+  void excessDenialCountNamesTokenOwnerAndTokenUser() {
     for (int i = 0; i < DenialWindows.MAX_AGGREGATES + 3; i++) {
       windows.putBack(denial("a", "secret get", "db/" + i).presentedBy("b"));
     }
@@ -181,7 +181,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void loginsOfOneIdentityShareItsLimits() {
+  void usersSharingSpiffeIdShareOneDenialRateLimit() {
     int admitted = 0;
     for (int i = 0; i < 100; i++) {
       admitted += windows.admit(denial("a", "secret get", "db").withLogin("idp:user" + i)) ? 1 : 0;
@@ -196,7 +196,7 @@ class DenialWindowsTest {
   }
 
   @Test
-  void scanByManyCallersIsBoundedAndLossless() {
+  void denialsFromManyCallersUseBoundedMemoryAndKeepTotalCount() {
     int callers = DenialWindows.MAX_CALLERS + 10;
     for (int caller = 0; caller < callers; caller++) {
       for (int i = 0; i < 50; i++) {

@@ -16,7 +16,7 @@ class RejectionBudgetTest {
   }
 
   @Test
-  void floodIsCutOffAndCountedInNextRecord() {
+  void failedLoginsBeyondBurstAreOnlyCountedInNextAuditRecord() {
     assertThat(recorded("ci", false, 1000)).isEqualTo(RejectionBudget.BURST);
 
     now = now.plus(RejectionBudget.REFILL);
@@ -25,7 +25,7 @@ class RejectionBudgetTest {
   }
 
   @Test
-  void settingClockBackKeepsBudget() {
+  void settingClockBackDoesNotChangeRemainingRateLimit() {
     assertThat(recorded("ci", false, 10)).isEqualTo(10);
 
     now = now.minusSeconds(7200);
@@ -33,7 +33,7 @@ class RejectionBudgetTest {
   }
 
   @Test
-  void forgedJwtsDoNotExhaustOtherBudgets() {
+  void forgedJwtsDoNotSuppressAuditOfSignedJwtsOrOtherIssuers() {
     assertThat(recorded("ci", false, 1000)).isEqualTo(RejectionBudget.BURST);
 
     assertThat(recorded("ci", true, 1)).isOne();

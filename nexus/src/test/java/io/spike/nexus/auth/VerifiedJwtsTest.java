@@ -20,7 +20,7 @@ class VerifiedJwtsTest {
   }
 
   @Test
-  void entryExpiresAtMaxAgeOrTokenExpiry() {
+  void cacheEntryExpiresAtMaxAgeOrTokenExpiry() {
     String lasting = jwt("{\"exp\":9000}");
     String expiring = jwt("{\"exp\":1002}");
     verified.add(lasting, ID);

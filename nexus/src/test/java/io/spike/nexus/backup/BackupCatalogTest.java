@@ -35,7 +35,7 @@ class BackupCatalogTest {
   }
 
   @Test
-  void failedVerificationsKeepLastAttemptAndVerifiedBackups() throws Exception {
+  void failedVerificationsKeepVerifiedBackupsAndLatestUnverifiedOne() throws Exception {
     add(1, InputStream::close);
     add(2, InputStream::close);
     for (int second = 3; second < 6; second++) {
@@ -50,7 +50,7 @@ class BackupCatalogTest {
   }
 
   @Test
-  void unverifiedAttemptStaysUntilNextIsUploaded() throws Exception {
+  void unverifiedBackupIsKeptUntilNextBackupIsUploaded() throws Exception {
     fail(1);
     Path missing = directory.resolve("missing");
     assertThatThrownBy(
@@ -64,7 +64,7 @@ class BackupCatalogTest {
 
   /** This can happen when two nodes make backups at the same time. */
   @Test
-  void markerWithoutBackupIsIgnored() throws Exception {
+  void verificationMarkerWithoutBackupFileIsIgnored() throws Exception {
     Files.createFile(target.resolve("ab-20260101T000009Z-1.9.backup.proven"));
     assertThat(newest()).isEmpty();
     add(10, InputStream::close);
@@ -72,7 +72,7 @@ class BackupCatalogTest {
   }
 
   @Test
-  void futureDatedBackupNeitherCountsNorDisplacesLaterOne() throws Exception {
+  void futureDatedBackupIsNotListedAndDoesNotEvictNewerData() throws Exception {
     catalog = new BackupCatalog(new DirectoryTarget(target), "ab-", 1);
     add(1, 5, InputStream::close);
     add(100, 5, InputStream::close);

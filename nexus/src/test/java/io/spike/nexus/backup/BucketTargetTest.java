@@ -89,7 +89,7 @@ class BucketTargetTest {
   }
 
   @Test
-  void onlyFailedPartIsRetried() throws Exception {
+  void multipartUploadRetriesOnlyFailedPart() throws Exception {
     AtomicBoolean failed = new AtomicBoolean();
     responder = (exchange, request) -> {
       if (request.contains("partNumber=2") && !failed.getAndSet(true)) {

@@ -24,20 +24,20 @@ class BootstrapAdviceTest {
   }
 
   @Test
-  void namesNodeThatMayHoldData() {
+  void adviceNamesNodeThatMayHoldData() {
     assertThat(BootstrapAdvice.of(false, history(false, "nexus-3"), EMPTY_KEEPERS)).contains("nexus-3 may hold data")
         .doesNotContain(ADVICE);
   }
 
   @ParameterizedTest
   @EnumSource(names = "EMPTY", mode = EnumSource.Mode.EXCLUDE)
-  void namesKeeperThatMayHoldShard(KeeperState state) {
+  void adviceNamesKeeperThatMayHoldKeyShard(KeeperState state) {
     assertThat(BootstrapAdvice.of(false, history(false), List.of(KeeperState.EMPTY, state))).contains("keeper-2")
         .doesNotContain(ADVICE, "keeper-1");
   }
 
   @Test
-  void pointsToInterruptedRestore() {
+  void interruptedRestoreAdvisesRestoreInsteadOfBootstrap() {
     assertThat(BootstrapAdvice.of(false, history(true), EMPTY_KEEPERS)).contains("backup restore")
         .doesNotContain(ADVICE);
   }

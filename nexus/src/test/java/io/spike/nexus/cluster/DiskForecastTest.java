@@ -44,7 +44,7 @@ class DiskForecastTest {
   }
 
   @Test
-  void statusAndWarningBothUseFasterRate() {
+  void timeUntilFullUsesFasterOfStoreGrowthAndDiskFillRate() {
     forecast.setStoreGrowth(GIB);
     forecast.addSample(0, 97 * GIB, 200 * GIB);
     assertThat(storeLine()).isEqualTo("; the disk of nexus-2 will be full in about 97 days");

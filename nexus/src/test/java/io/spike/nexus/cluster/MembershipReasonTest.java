@@ -16,14 +16,14 @@ class MembershipReasonTest {
   }
 
   @Test
-  void joiningNodeProgressIsClamped() {
+  void joiningNodeProgressStaysBetweenZeroAndTotalEntries() {
     assertThat(waitsFor(true, 30)).endsWith("30 of 70 entries applied");
     assertThat(waitsFor(true, -1)).endsWith("0 of 70 entries applied");
     assertThat(waitsFor(true, 71)).endsWith("70 of 70 entries applied");
   }
 
   @Test
-  void unadmittedOrUnreachableNodeGetsReason() {
+  void statusExplainsWhyUnapprovedOrUnreachableNodeHasNotJoined() {
     assertThat(waitsFor(false, 0)).contains("spike operator members add nexus-4");
     assertThat(Membership.waitReason(
         new Newcomer(new Member("nexus-4", "d:8555"), true, PeerReport.unreachable("nexus-4", "")), 70))

@@ -35,7 +35,7 @@ class ZoneSpreadTest {
   }
 
   @Test
-  void healthyNodeInPreferredZoneRanksHighest() {
+  void healthyNodeInPreferredZoneRanksHighestForLeadership() {
     assertThat(List.of(fitness(SealState.UNSEALED, "", "a", "a"), fitness(SealState.UNSEALED, "", "b", "a"),
         fitness(SealState.UNSEALED, "its disk is nearly full", "a", "a"), fitness(SealState.SEALED, "", "a", "a")))
         .containsExactly(3, 2, 1, 0);

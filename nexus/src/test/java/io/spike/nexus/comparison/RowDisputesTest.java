@@ -51,7 +51,7 @@ class RowDisputesTest {
   }
 
   @Test
-  void fullPassInAgreementClearsDisputes() {
+  void replicaMismatchIsClearedAfterFullScanAgrees() {
     compare(0, 5, true);
     compare(5, 0, false);
     assertThat(comparisons.dispute()).get().asString().contains("nodes disagree on rows of heads from key '05'");
@@ -63,7 +63,7 @@ class RowDisputesTest {
   }
 
   @Test
-  void passWithDisagreementKeepsDisputes() {
+  void replicaMismatchStaysReportedWhileScanFindsDifferences() {
     compare(0, 5, true);
     compare(5, 0, false);
     compare(0, 4, false);

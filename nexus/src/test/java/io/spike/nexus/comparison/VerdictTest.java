@@ -28,7 +28,7 @@ class VerdictTest {
       "aax, agreed 3",
       "axx, disputed", "xxx, disputed", "ab, disputed", "aa, agreed", "a, agreed", "aabb, disputed", "baaa, minority 3",
       "aabbb, minority 3", "aabbc, disputed", "???, open"})
-  void votesDetermineVerdict(String votes, String expected) {
+  void replicaDigestsYieldAgreedMinorityDisputedOrUndecidedVerdict(String votes, String expected) {
     Map<String, Vote> votesByNode = new HashMap<>();
     for (int i = 0; i < votes.length(); i++) {
       char vote = votes.charAt(i);
@@ -54,7 +54,7 @@ class VerdictTest {
 
   /** Checks every combination of five votes. */
   @Test
-  void onlyMinorityEverFencesItself() {
+  void noCombinationOfDigestsFencesMajorityOfNodes() {
     for (int code = 0; code < 4 * 4 * 4 * 4 * 4; code++) {
       Map<String, Vote> votes = new HashMap<>();
       for (int node = 0, left = code; node < 5; node++, left /= 4) {
@@ -67,7 +67,7 @@ class VerdictTest {
   }
 
   @Test
-  void reportRoundTripsAndRejectsMalformedBytes() {
+  void digestReportRoundTripsAndRejectsMalformedBytes() {
     byte[] hash = new byte[32];
     Arrays.fill(hash, (byte) 7);
     Report report = new Report("nexus-1", -5, 77, List.of(

@@ -20,12 +20,12 @@ class ConfigureDocumentTest {
   private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\| `([^`]+)` \\| (none.*|`([^`]+)`) \\| .+ \\|");
 
   @Test
-  void listsEveryNexusSetting() throws Exception {
+  void documentationListsEveryServerSetting() throws Exception {
     assertThat(rows("## Nexus")).containsExactlyInAnyOrderElementsOf(settings(Setting.KNOWN));
   }
 
   @Test
-  void listsEveryKeeperSetting() throws Exception {
+  void documentationListsEveryKeeperSetting() throws Exception {
     assertThat(rows("## Keeper")).containsExactlyInAnyOrderElementsOf(settings(KeeperSettings.KNOWN));
   }
 

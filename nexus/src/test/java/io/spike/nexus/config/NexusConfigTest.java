@@ -33,7 +33,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void svidFilesExcludeSocketFlagAndJwtLogin() throws Exception {
+  void certificateFilesCannotBeCombinedWithSocketFlagOrJwtLogin() throws Exception {
     Map<String, String> files = Map.of("SPIKE_SVID_CERT_FILE", "c", "SPIKE_SVID_KEY_FILE", "k",
         "SPIFFE_ENDPOINT_SOCKET", "unix:///preset");
     assertThat(read(files, "--svid-bundle-file=b").common().svid().usesFiles()).isTrue();
@@ -46,7 +46,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void consoleIsOffByDefaultAndNeedsTokenListener() throws Exception {
+  void webConsoleIsOffByDefaultAndRequiresVaultApiPort() throws Exception {
     Map<String, String> listener = Map.of("SPIKE_NEXUS_VAULT_PORT", ":8200");
     assertThat(read(listener).logins().console()).isNull();
     assertThat(read(listener, "--console-url=https://a.example.org/").logins().console()).isNotNull();
@@ -58,7 +58,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void onlyUnknownNexusVariablesAreRejected() throws Exception {
+  void unknownEnvironmentVariableIsRejectedOnlyWithServerPrefix() throws Exception {
     assertThatThrownBy(() -> read(Map.of("SPIKE_NEXUS_BOGUS", "1"))).isInstanceOf(ConfigException.class)
         .hasMessageContaining("SPIKE_NEXUS_BOGUS");
 
@@ -78,7 +78,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void serviceLinkNamedLikeSettingCountsAsUnset() throws Exception {
+  void kubernetesServiceLinkVariableNamedLikeSettingIsIgnored() throws Exception {
     String link = "tcp://10.0.0.1:8200";
 
     NexusConfig config = read(
@@ -90,7 +90,7 @@ class NexusConfigTest {
   }
 
   @Test
-  void defaultsMatchSpike() throws Exception {
+  void defaultsMatchUpstreamSpike() throws Exception {
     NexusConfig config = read(Map.of());
 
     assertThat(config.common().svid().toString()).isEqualTo("unix:///tmp/spire-agent/public/api.sock");
@@ -115,7 +115,7 @@ class NexusConfigTest {
   @ParameterizedTest
   @CsvSource({"lite,true,false", "LITE,true,false", "sqlite,false,false", "SQLite,false,false", "memory,false,true",
       "bogus,false,true"})
-  void onlyLiteAndSqliteBackendsApply(String word, boolean lite, boolean other)
+  void backendStoreSettingRecognizesOnlyLiteAndSqlite(String word, boolean lite, boolean other)
       throws Exception {
     NexusConfig config = read(Map.of("SPIKE_NEXUS_BACKEND_STORE", word));
     assertThat(config.lite()).isEqualTo(lite);

@@ -31,12 +31,12 @@ class LogPaddingScheduleTest {
   }
 
   @Test
-  void ownErasureIsDueImmediately() {
+  void leaderPadsRaftLogImmediatelyForItsOwnPendingErasure() {
     assertThat(padding.isDue(7, SELF, now)).isTrue();
   }
 
   @Test
-  void paddingIsDueSecondsAfterNodeReturns() {
+  void leaderPadsRaftLogShortlyAfterNodeWithPendingErasureReturns() {
     assertThat(countPaddings(7, SELF, Duration.ofSeconds(1))).isEqualTo(1);
     assertThat(countPaddings(7, NOBODY, Duration.ofHours(3))).isZero();
     assertThat(countPaddings(7, OTHER, LogPaddingSchedule.SETTLING)).as("the node catches up first").isZero();
@@ -44,7 +44,7 @@ class LogPaddingScheduleTest {
   }
 
   @Test
-  void paddingBacksOffUpToTenMinutes() {
+  void repeatedRaftLogPaddingBacksOffUpToTenMinutes() {
     assertThat(countPaddings(7, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
     assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isEqualTo(1);
     assertThat(countPaddings(7, OTHER, LogPaddingSchedule.FIRST_PAUSE)).isZero();
@@ -54,7 +54,7 @@ class LogPaddingScheduleTest {
   }
 
   @Test
-  void newTargetOrNewLeaderResetsBackoff() {
+  void newErasureOrLeaderChangeResetsPaddingBackoff() {
     countPaddings(7, OTHER, Duration.ofHours(1));
     assertThat(countPaddings(8, OTHER, LogPaddingSchedule.SETTLING.plusSeconds(1))).isEqualTo(1);
     countPaddings(8, OTHER, Duration.ofHours(1));

@@ -10,7 +10,7 @@ class QuietTimeTest {
   private static final long HOUR = Duration.ofHours(1).toNanos();
 
   @Test
-  void pruningPausesAfterStartAndLogTimeJump() {
+  void pruningPausesAfterStartupAndAfterClockJump() {
     QuietTime quiet = new QuietTime(Duration.ofHours(1), 0);
     assertThat(quiet.isActive(100 * HOUR, HOUR - 1)).as("just started").isTrue();
     assertThat(quiet.isActive(101 * HOUR, HOUR)).isFalse();

@@ -27,7 +27,7 @@ class AdmissionTest {
   }
 
   @Test
-  void largeBodyLimitStillAdmitsSmallBodies() throws Exception {
+  void smallRequestsAreAdmittedWhenLargeRequestLimitIsReached() throws Exception {
     assertThat(admitUntilRefused(2 << 20)).isEqualTo(32);
     assertThatThrownBy(() -> admission.admit(-1)).hasMessageContaining("large requests");
     admission.admit(64 * 1024).close();
@@ -37,7 +37,7 @@ class AdmissionTest {
   }
 
   @Test
-  void smallHeapAdmitsFewerBodies() {
+  void smallHeapAdmitsFewerConcurrentRequestBodies() {
     admission = new Admission(new MemoryBudget(512L << 20, 192L << 20));
     assertThat(admitUntilRefused(2 << 20)).isEqualTo(6);
     assertThat(admitUntilRefused(64 * 1024)).isZero();
@@ -45,7 +45,7 @@ class AdmissionTest {
   }
 
   @Test
-  void largeResponsesShareBudgetButOneAlwaysFits() throws Exception {
+  void largeResponsesShareMemoryBudgetButFirstIsAlwaysAdmitted() throws Exception {
     Admission.Ticket huge = admission.admit(0);
     huge.admitResponse(1L << 30);
     Admission.Ticket next = admission.admit(0);
@@ -57,7 +57,7 @@ class AdmissionTest {
   }
 
   @Test
-  void requestLimitIsReleasedOnCompletion() throws Exception {
+  void completedRequestFreesConcurrencySlot() throws Exception {
     assertThat(admitUntilRefused(100)).isEqualTo(4096);
     held.removeFirst().close();
     admission.admit(100).close();

@@ -59,7 +59,7 @@ class FairQueueTest {
   }
 
   @Test
-  void newTenantsGoFirstOnFullNode() throws Exception {
+  void freedSlotsGoToWaitingTenantsBeforeBusyTenant() throws Exception {
     List<Ticket> noisy = enqueue("noisy", 1000);
     List<Ticket> first = enqueue("first", 2);
     List<Ticket> second = enqueue("second", 2);
@@ -84,7 +84,7 @@ class FairQueueTest {
   }
 
   @Test
-  void slowRequestsStopCountingAgainstShare() throws Exception {
+  void longRunningRequestsStopCountingAgainstTenantsShare() throws Exception {
     enqueue("quiet", 1).getFirst().close();
     List<Ticket> stuck = enqueue("noisy", FairQueue.SHARE);
     Ticket waiting = queue.enqueue("noisy");

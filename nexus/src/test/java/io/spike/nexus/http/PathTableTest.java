@@ -26,7 +26,7 @@ class PathTableTest {
   }
 
   @Test
-  void exactPathWinsThenFirstPattern() throws Exception {
+  void exactRouteTakesPrecedenceOverFirstMatchingPattern() throws Exception {
     PathTable<String> table = table("/v1/{mount}/config", "/v1/{mount}/{rest...}", "/v1/secret/config");
     assertFinds(table, "/v1/secret/config", "/v1/secret/config", Map.of());
     assertFinds(table, "/v1/kv/config", "/v1/{mount}/config", Map.of("mount", "kv"));
@@ -34,7 +34,7 @@ class PathTableTest {
   }
 
   @Test
-  void restVariableIsDecodedOnceAndNotNormalized() throws Exception {
+  void trailingWildcardIsUrlDecodedOnceAndNotNormalized() throws Exception {
     PathTable<String> table = table("/v1/secret/data/{path...}");
     for (Map.Entry<String, String> each : Map
         .of("a", "a", "a/b//c/", "a/b//c/", "..", "..", "a%2Fb+c%20d%2525", "a/b+c d%25",
@@ -48,7 +48,7 @@ class PathTableTest {
   }
 
   @Test
-  void missingOrExtraSegmentsAndOtherCaseDoNotMatch() throws Exception {
+  void pathWithMissingOrExtraSegmentsOrDifferentCaseDoesNotMatch() throws Exception {
     PathTable<String> table = table("/v1/secret/data/{path...}", "/v1/sys/mounts/{mount}");
     for (String path : new String[]{"", "/", "/v1/secret/data", "/v1/secret/data/", "/v1/Secret/data/a",
         "/v1/sys/mounts/",

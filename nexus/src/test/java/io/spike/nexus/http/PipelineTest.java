@@ -214,7 +214,7 @@ class PipelineTest {
   }
 
   @Test
-  void stepsRunInSpikeOrder() {
+  void requestIsParsedAuthenticatedValidatedHandledThenAudited() {
     HttpResponse response = run("ok", SUPERUSER,
         (_, _) -> new HttpResponse(200, "text/plain", new byte[]{'1'}, new LogPosition(1, 2)));
     assertThat(response.status()).isEqualTo(200);
@@ -236,7 +236,7 @@ class PipelineTest {
   }
 
   @Test
-  void authorizeFirstRouteDoesNotParseDeniedBody() {
+  void routeThatAuthorizesBeforeParsingDoesNotParseDeniedBody() {
     Route<String> authorizeFirst = route(NEVER).authorizedFirstBy("spike/system/cipher/exec");
     assertThat(run("bad", "spiffe://spike.ist/nobody", authorizeFirst).status()).isEqualTo(401);
     assertThat(steps).containsExactly("peer", "confirm", "stream", "record");
@@ -270,7 +270,7 @@ class PipelineTest {
   }
 
   @Test
-  void responseIsWithheldIfItCannotBeRecorded() {
+  void responseIsWithheldIfAuditRecordCannotBeWritten() {
     Route<String> kept = route(Operation.CIPHER_DECRYPT, (_, text) -> {
       if (text.equals("wrong")) {
         throw Failure.of(ErrorCode.API_NOT_FOUND, "there is none");
@@ -293,7 +293,7 @@ class PipelineTest {
   }
 
   @Test
-  void unauthenticatedPeerGets401WithoutRecord() {
+  void unauthenticatedPeerGets401WithoutAuditRecord() {
     assertThat(run("ok", "", NEVER).status()).isEqualTo(401);
     assertThat(steps).containsExactly("body", "parse", "peer");
   }
@@ -308,7 +308,7 @@ class PipelineTest {
   }
 
   @Test
-  void sealedIs503AndUnexpectedExceptionIsOpaque500() {
+  void sealedNodeReturns503AndUnexpectedExceptionReturns500WithoutDetails() {
     HttpResponse sealed = run("ok", SUPERUSER, (_, _) -> {
       throw new SealedException("wiped meanwhile");
     });
@@ -324,7 +324,7 @@ class PipelineTest {
   }
 
   @Test
-  void errorIsHandledAndRecordedLikeException() {
+  void jvmErrorInHandlerReturns500AndIsAudited() {
     HttpResponse response = run("ok", SUPERUSER, (_, _) -> {
       throw new StackOverflowError();
     });
@@ -348,7 +348,7 @@ class PipelineTest {
   }
 
   @Test
-  void asOfWriteAndMalformedReadModesAreRejected() {
+  void pointInTimeHeaderOnWriteAndMalformedReadHeadersAreRejected() {
     headers.put("X-Spike-As-Of", "1.4");
     HttpResponse write = run("ok", SUPERUSER, NEVER);
     assertThat(write.status()).isEqualTo(400);

@@ -49,7 +49,7 @@ class ResponseWriterTest {
   }
 
   @Test
-  void idleSourceTimeDoesNotCountAgainstClient() throws Exception {
+  void timeWaitingForResponseDataDoesNotCountTowardSlowClientTimeout() throws Exception {
     InputStream slowSource = new InputStream() {
       private int left = 10;
 

@@ -39,7 +39,7 @@ class StreamingBodyTest {
   }
 
   @Test
-  void discardReleasesChunksAndStopsAtLimit() throws Exception {
+  void discardingBodyReleasesBuffersAndStopsAtByteLimit() throws Exception {
     Endless client = new Endless();
     new StreamingBody(client, -1, Instant.MAX).discard(10 * CHUNK);
     assertThat(client.sent).isEqualTo(10 * CHUNK);

@@ -115,7 +115,7 @@ class CoverageTest {
   }
 
   @Test
-  void expiredRecordsAreGapOnlyForOverlappingQueries() throws IOException {
+  void expiredRecordsMarkOnlyOverlappingQueriesIncomplete() throws IOException {
     long old = record(acme, 1, "secret get", "tenants/acme/db", "");
     apply(encrypt(acme, Mutation.of("acme", new AuditEvent.RetentionChanged(1, 0))));
     long later = clock;
@@ -133,7 +133,7 @@ class CoverageTest {
   }
 
   @Test
-  void lostRecordsAreGapOfTheirTenant() throws IOException {
+  void lostRecordsMarkTheirTenantsAuditIncomplete() throws IOException {
     int other = createTenant("other");
     record(acme, 5, "secret get", "tenants/acme/db", "");
     record(0, 1, IndexedRecord.GAP, "record 1 of tenant " + other + " and start 1 to 3", "lost: no keys");
@@ -144,7 +144,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowIsGapOnlyForQueriesOfDenialDetails() throws IOException {
+  void droppedDenialDetailsMarkOnlyQueriesNeedingThemIncomplete() throws IOException {
     createTenant("other");
     apply(
         encrypt(acme,
@@ -168,7 +168,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowOutsideTenantsIsNoTenantGap() throws IOException {
+  void droppedSystemDenialsDoNotMarkTenantAuditIncomplete() throws IOException {
     overflow(0, new Caller(APP, Overflows.OUTSIDE_TENANTS, ""));
     catchUpIndex();
     assertThat(isIncomplete(acme, "", "")).isFalse();
@@ -180,7 +180,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowOfUnknownTenantIsGapInEveryTenant() throws IOException {
+  void droppedDenialsOfUnknownTenantMarkEveryTenantsAuditIncomplete() throws IOException {
     overflow(0, new Caller(APP, Overflows.ANY_TENANT, "", "spiffe://spike.ist/presenter"));
     catchUpIndex();
     assertThat(isIncomplete(acme, "", "tenants/acme/db")).isTrue();
@@ -194,7 +194,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowIsGapForEveryLogin() throws IOException {
+  void droppedDenialsMarkQueriesByLoginNameIncomplete() throws IOException {
     overflow(acme, new Caller(APP, Overflows.IN_TENANT, ""));
     catchUpIndex();
     assertThat(gaps(new AuditFilter(null, "", "", "", "", "", "", "", "", 0, 0, 0, 0, "idp:alice"::equals)))
@@ -203,7 +203,7 @@ class CoverageTest {
   }
 
   @Test
-  void overflowSearchIsBoundedAndFiltered() throws IOException {
+  void searchForDroppedDenialsHonorsQueryFilterAndScanLimit() throws IOException {
     int other = createTenant("other");
     long before = clock;
     Caller app = new Caller(APP, Overflows.IN_TENANT, "");
@@ -231,7 +231,7 @@ class CoverageTest {
   }
 
   @Test
-  void unsealedTenantIsGapUntilIndexCatchesUp() throws IOException {
+  void auditOfUnsealedTenantIsIncompleteUntilIndexCatchesUp() throws IOException {
     put(acme, "db");
     seal(1);
     catchUpIndex();
@@ -247,7 +247,7 @@ class CoverageTest {
   }
 
   @Test
-  void lostJournalIsGapOfExistingNonStrictTenants() throws IOException {
+  void lostJournalMarksOnlyAsynchronouslyAuditedExistingTenantsIncomplete() throws IOException {
     int strict = createTenant("strict");
     setStrict("strict", strict);
     long lastEntry = record(acme, 1, "secret get", "tenants/acme/db", "");

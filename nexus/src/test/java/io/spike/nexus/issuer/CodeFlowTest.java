@@ -58,7 +58,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void idTokenMustMatchVerifier() throws Failure {
+  void idTokenNonceMustMatchPkceVerifier() throws Failure {
     String idToken = new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("mine")).build())
         .serialize();
     tokenResponse = "{\"id_token\":\"" + idToken + "\"}";
@@ -70,7 +70,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void untrustedProviderWithoutIssGetsItsOwnRedirectUri() throws Failure {
+  void untrustedProviderWithoutIssuerParameterGetsDedicatedRedirectUri() throws Failure {
     String segment = MixUpDefense.redirectSegment(url);
     assertThat(flow.authorizationUrl(issuer(url, ""), true, "s", "c")).contains("%2Fui%2F" + segment + "&");
 
@@ -79,7 +79,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void untrustedProviderReceivesOnlyItsOwnCodes() throws Failure {
+  void authorizationCodeOfAnotherProviderIsNotSentToUntrustedProvider() throws Failure {
     tokenResponse = "{\"id_token\":\""
         + new PlainJWT(new JWTClaimsSet.Builder().claim("nonce", Pkce.challenge("v")).build()).serialize() + "\"}";
     String own = MixUpDefense.redirectSegment(url);
@@ -103,7 +103,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void rejectedCodeIsNotOutage() {
+  void rejectedAuthorizationCodeIsDistinguishedFromProviderOutage() {
     tokenStatus = 400;
     tokenResponse = "{\"error\":\"invalid_grant\",\"error_description\":\"private\"}";
     assertThatThrownBy(() -> flow.idToken(issuer(url, ""), false, new CodeLoginRequest("", "sso", "", "code", "v")))
@@ -118,7 +118,7 @@ class CodeFlowTest {
   }
 
   @Test
-  void flowRequiresConsoleAndDiscoveryUrl() {
+  void loginRequiresEnabledWebConsoleAndDiscoveryUrl() {
     assertThatThrownBy(() -> flow.authorizationUrl(issuer("", "static keys"), false, "s", "c"))
         .hasMessageContaining("discovery");
     assertThatThrownBy(() -> new CodeFlow(null).authorizationUrl(issuer(url, ""), false, "s", "c"))

@@ -103,7 +103,8 @@ class IssuerRulesTest {
       accounts.google.com,                 email,                       ci@*.iam.gserviceaccount.com,  false
       accounts.google.com,                 email_verified,              true,                          false
       """)
-  void publicServiceNeedsBoundOwner(String host, String claim, String value, boolean valid) throws Failure {
+  void roleOfPublicJwtIssuerMustBeRestrictedToOneOrganization(String host, String claim, String value, boolean valid)
+      throws Failure {
     Issuer issuer = withBoundClaims("https://" + host, "/ci/deploy", Map.of(claim, List.of(value)));
 
     if (valid) {
@@ -120,7 +121,7 @@ class IssuerRulesTest {
   }
 
   @Test
-  void storedOpenRoleWarnsWithoutBlockingOtherChanges() throws Failure {
+  void existingUnrestrictedRoleWarnsButDoesNotBlockOtherIssuerChanges() throws Failure {
     Issuer stored = withBoundClaims("https://app.terraform.io", "/tfc/{terraform_workspace_name}", Map.of());
 
     IssuerRules.requireOwnerBound(stored, stored);

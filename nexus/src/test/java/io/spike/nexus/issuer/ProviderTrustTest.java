@@ -29,7 +29,8 @@ class ProviderTrustTest {
       acme, https://acme,       '',  false, true,  UNTRUSTED
       acme, https://acme,       '',  false, false, TRUSTED
       """)
-  void trustDependsOnWhoChoseProvider(String tenant, String url, String ca, boolean staticKeys,
+  void oidcProviderTrustDependsOnWhetherOperatorOrTenantConfiguredIt(String tenant, String url, String ca,
+      boolean staticKeys,
       boolean hasOthers, ProviderTrust expected) {
     assertThat(ProviderTrust.of(issuer(tenant, url, ca, staticKeys, "spike"), SYSTEM, () -> hasOthers))
         .isEqualTo(expected);

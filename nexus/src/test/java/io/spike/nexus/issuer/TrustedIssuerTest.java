@@ -59,7 +59,7 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void claimsBecomePathSegments() throws Exception {
+  void jwtClaimsAreMappedToSpiffeIdPathSegments() throws Exception {
     assertThat(path("/k8s/{/kubernetes.io/namespace}/sa/{id}/{repository|basename}/{email|escape}",
         claims("x").claim("kubernetes.io", Map.of("namespace", "web")).claim("id", 42)
             .claim("repository", "acme/shop").claim("email", "a_b@example.org")))
@@ -68,7 +68,7 @@ class TrustedIssuerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".", "..", "a/b", "../x", "a%2Fb", "a b", "a\n", "a\0", "ä", "{sub}", "a?b", "a#b"})
-  void claimThatIsNotOneSegmentIsRejected(String value) {
+  void claimThatIsNotValidSpiffeIdSegmentIsRejected(String value) {
     assertThatThrownBy(() -> path("/ci/{name}", claims("x").claim("name", value)))
         .isInstanceOf(InvalidJwtException.class).hasMessage("claim 'name' is not a valid SPIFFE ID segment");
   }
@@ -81,14 +81,14 @@ class TrustedIssuerTest {
   }
 
   @Test
-  void claimsCannotReachRoleUnderNestedTrustRoot() {
+  void claimsCannotForgeBuiltInRoleIdUnderTenantPrefix() {
     assertThatThrownBy(() -> path("/tenant/pepsi/{a}/{b}/{c}/{d}",
         claims("x").claim("a", "spike").claim("b", "pilot").claim("c", "role").claim("d", "superuser")))
         .hasMessageContaining("built-in role");
   }
 
   @Test
-  void escapingYieldsOneSegmentWithoutCollisions() throws Exception {
+  void escapedClaimYieldsOnePathSegmentWithoutCollisions() throws Exception {
     IdentityTemplate template = IdentityTemplate.parse("/p/{v|escape}", "spike.ist");
     Random random = new Random(36);
     String alphabet = "a_/2f.%\0é";
@@ -177,7 +177,8 @@ class TrustedIssuerTest {
       /spike/pilot/role/superuser/{terraform_organization_name};     false
       /tfc/{terraform_organization_name}/{terraform_workspace_name}; true
       """)
-  void storedPublicServiceRoleNeedsSeparateIdPerOwner(String template, boolean works) throws Exception {
+  void unrestrictedRoleOfPublicIssuerNeedsDistinctSpiffeIdPerOrganization(String template, boolean works)
+      throws Exception {
     String url = "https://app.terraform.io";
     TrustedIssuer issuer = stored(url, List.of("spike"), "", template);
     JWTClaimsSet.Builder claims = claims("a").issuer(url).claim("terraform_organization_name", "outsider")

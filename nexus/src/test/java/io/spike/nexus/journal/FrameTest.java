@@ -23,7 +23,7 @@ class FrameTest {
   }
 
   @Test
-  void identicalRecordsBeyondTenAreFoldedKeepingNumbers() throws Exception {
+  void identicalRecordsBeyondTenAreAggregatedWithoutRenumbering() throws Exception {
     List<byte[]> folded = frame(true);
     assertThat(folded).hasSize(31);
     assertThat(AccessRecord.decode(folded.get(9))).isEqualTo(read("spiffe://a/b", 10));
@@ -37,7 +37,7 @@ class FrameTest {
   }
 
   @Test
-  void readsOfDifferentLoginsAreNeverFoldedTogether() throws Exception {
+  void readsByDifferentUsersAreNeverAggregatedTogether() throws Exception {
     Frame frame = new Frame(true);
     for (int i = 1; i <= 30; i++) {
       frame.add(new AccessRecord("spiffe://a/b", "secret get", "db", "role r", "", "r" + i, i, "", 1, 1, i, "",
@@ -48,7 +48,7 @@ class FrameTest {
   }
 
   @Test
-  void fullModeKeepsEveryRecord() throws Exception {
+  void disabledAggregationKeepsEveryRecord() throws Exception {
     assertThat(frame(false)).hasSize(31)
         .allSatisfy(record -> assertThat(AccessRecord.decode(record).count()).isEqualTo(1));
   }

@@ -14,14 +14,14 @@ class JournalMarkersTest {
   Path directory;
 
   @Test
-  void cleanShutdownAndProcessKillAreNotReported() throws IOException {
+  void cleanShutdownOrProcessKillIsNotReportedAsRecordLoss() throws IOException {
     JournalMarkers.open(directory, "boot-1").close();
     assertThat(JournalMarkers.open(directory, "boot-2").unreported()).isEmpty();
     assertThat(JournalMarkers.open(directory, "boot-2").unreported()).isEmpty();
   }
 
   @Test
-  void machineCrashIsKeptAcrossRestartsUntilCleared() throws IOException {
+  void machineCrashStaysReportedAcrossRestartsUntilCleared() throws IOException {
     JournalMarkers.open(directory, "boot-1");
     JournalMarkers.open(directory, "boot-2").close();
 

@@ -54,7 +54,7 @@ class JournalTest {
   }
 
   @Test
-  void recordsSurviveKillAndNumberingRestarts() throws Exception {
+  void recordsSurviveProcessKillAndNewRecordsAreNumberedFromOne() throws Exception {
     try (Journal journal = open(directory.resolve("live"))) {
       journal.append(0, new byte[]{1});
       journal.append(7, new byte[]{2});
@@ -72,7 +72,7 @@ class JournalTest {
   }
 
   @Test
-  void startIdExceedsThoseInLog() throws Exception {
+  void journalGenerationIdExceedsThoseAlreadyInEventLog() throws Exception {
     long known = Long.MAX_VALUE / 2;
     try (Journal journal = Journal.open(directory.resolve("live"), clock, tenant -> tenant == 7 ? known : 0, MAX)) {
       journal.append(7, new byte[1]);
@@ -108,7 +108,7 @@ class JournalTest {
   }
 
   @Test
-  void fullJournalRejectsAppendWithoutGap() throws Exception {
+  void fullJournalRejectsAppendWithoutSkippingRecordNumber() throws Exception {
     try (Journal journal = Journal.open(directory.resolve("live"), clock, _ -> 0, 300)) {
       journal.append(0, new byte[200]);
       assertThatThrownBy(() -> journal.append(0, new byte[200])).isInstanceOfSatisfying(Failure.class,

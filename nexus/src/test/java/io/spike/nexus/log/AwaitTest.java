@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class AwaitTest {
 
   @Test
-  void timeoutHasMessage() {
+  void missedDeadlineThrowsTimeoutExceptionWithMessage() {
     assertThatThrownBy(() -> Await.on(new CompletableFuture<String>(), Instant.now()))
         .isInstanceOf(TimeoutException.class).hasMessage("timed out");
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ClocksTest {
 
   @Test
-  void logTimeAheadOfClockIsReportedAsPaused() {
+  void logTimestampAheadOfLeaderClockProducesWarning() {
     long clock = Clocks.nanos(Instant.parse("2026-11-22T10:00:00Z"));
     assertThat(Clocks.standingStill(0, clock)).as("nothing was written yet").isEmpty();
     assertThat(Clocks.standingStill(clock - 1, clock)).isEmpty();

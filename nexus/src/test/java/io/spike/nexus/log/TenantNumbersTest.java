@@ -48,7 +48,7 @@ class TenantNumbersTest {
   }
 
   @Test
-  void numbersAreConsecutiveAndRestartAfterRefusal() throws Exception {
+  void concurrentCreationsGetConsecutiveIdsAndReuseRejectedOnes() throws Exception {
     Outcome accepted = new Outcome.Accepted(1, 1, 1, List.of(0L), false);
     Outcome refused = new Outcome.Refused(new Refusal.TenantNumberTaken(), 1, 1);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -35,7 +35,7 @@ class RequestMetricsTest {
   }
 
   @Test
-  void tenantGetsLabelAfterFirstSuccess() {
+  void tenantGetsOwnMetricLabelOnlyAfterFirstSuccessfulRequest() {
     get("tenants/made-up/a", 404);
     get("tenants/acme/a", 403);
     get("tenants/acme/a", 200);
@@ -50,7 +50,7 @@ class RequestMetricsTest {
   }
 
   @Test
-  void tenantsBeyondLimitShareLabel() {
+  void tenantsBeyondCardinalityLimitShareOneMetricLabel() {
     for (int i = 0; i < RequestMetrics.MAX_TENANTS + 50; i++) {
       get("tenants/t" + i + "/a", 200);
     }

@@ -45,7 +45,7 @@ class TenantMetricsTest {
 
   @ParameterizedTest
   @CsvSource({"MAX_SECRETS, 0.1", "MAX_VERSIONS, 0.2", "MAX_BYTES, 0.3", "MAX_POLICIES, 0.4", "MAX_REQUESTS, 0.0"})
-  void usedRatioCoversEveryStorageLimit(TenantSetting limit, double share) {
+  void quotaUsageRatioIsReportedForEveryStorageLimit(TenantSetting limit, double share) {
     TenantMetrics metrics = new TenantMetrics(() -> List.of(tenant(1, limit, 10)), _ -> new Usage(1, 2, 3, 4),
         _ -> Optional.of("t"));
     assertThat(points(metrics, "spike_tenant_limit_used_ratio")).singleElement()

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class MountRulesTest {
 
   @Test
-  void fullTableRejectsAnotherAlias() throws Failure {
+  void newAliasIsRejectedWhenMountTableIsFull() throws Failure {
     MountTable table = MountTable.EMPTY;
     for (int i = 0; i < MountRules.MAX_ALIASES; i++) {
       MountRules.requireFits(table, "kv" + i + "/");

@@ -23,13 +23,13 @@ class SealTaskTest {
   }
 
   @Test
-  void forwardedShardKeepsPresenterAndLogin() {
+  void forwardedUnsealShardKeepsTokenUserAndLoginNameOfCaller() {
     Caller caller = new Caller("spiffe://a/b", "role r", "10.0.0.1", "spiffe://a/c", "idp:\uD83D\uDE00");
     assertThat(received(forwarded(caller))).isEqualTo(caller);
   }
 
   @Test
-  void olderMessageDecodesWithoutPresenterAndLogin() {
+  void forwardedShardInOlderFormatDecodesWithoutNewCallerFields() {
     Caller caller = new Caller("spiffe://a/b", "role r", "10.0.0.1");
     byte[] message = forwarded(caller);
     assertThat(received(Arrays.copyOf(message, message.length - 2 * Short.BYTES))).isEqualTo(caller);

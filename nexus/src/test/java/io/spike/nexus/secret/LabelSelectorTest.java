@@ -15,21 +15,21 @@ class LabelSelectorTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "app", "app=shop", "app == shop", " app = shop , !legacy ", "app!=mail", "absent!=x",
       "example.org/tier in (web, db)", "app notin(mail)", "absent notin (x)", "empty=", "empty in (x,)"})
-  void matches(String selector) throws Failure {
+  void satisfiedSelectorMatchesLabels(String selector) throws Failure {
     assertThat(LabelSelector.parse(selector).matches(LABELS)).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"absent", "!app", "app=Shop", "app!=shop", "absent=", "app=shop,absent", "app in (mail)",
       "absent in (shop)", "app notin (mail,shop)"})
-  void doesNotMatch(String selector) throws Failure {
+  void unsatisfiedSelectorDoesNotMatchLabels(String selector) throws Failure {
     assertThat(LabelSelector.parse(selector).matches(LABELS)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {" ", ",", "app,", "app,,tier", "=shop", "app=a=b", "app=a b", "!app=shop", "app in shop",
       "app in ()", "app in (a b)", "app in (a", "app>1", "-app", "app=shop\n", "a/b/c", "app=*"})
-  void rejects(String selector) {
+  void malformedSelectorIsRejected(String selector) {
     assertThatThrownBy(() -> LabelSelector.parse(selector))
         .hasMessageStartingWith("selector is invalid from character");
   }

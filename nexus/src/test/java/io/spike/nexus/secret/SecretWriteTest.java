@@ -84,14 +84,14 @@ class SecretWriteTest {
   }
 
   @Test
-  void putDependsOnVersionsOnlyWithCas() throws Exception {
+  void putDependsOnExistingVersionsOnlyWhenCasIsGiven() throws Exception {
     assertThat(commands(CURRENT, new Put(JSON, ANY))).containsExactly(WRITE);
     assertThat(plan(CURRENT, new Put(JSON, ANY)).dependsOnVersions()).isFalse();
     assertThat(plan(CURRENT, put(0)).dependsOnVersions()).isTrue();
   }
 
   @Test
-  void casComparesWithProtocolsHeadVersion() throws Exception {
+  void casUsesLatestLiveVersionOnNativeApiAndLatestOnVaultApi() throws Exception {
     versions("lld");
     assertThat(commands(CURRENT, put(2))).containsExactly(WRITE);
     assertConflict(CURRENT, put(3), 2);
@@ -100,7 +100,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void casZeroMatchesExpiredVersionOnlyNatively() throws Exception {
+  void casZeroTreatsExpiredSecretAsAbsentOnlyOnNativeApi() throws Exception {
     versions("l");
     assertConflict(CURRENT, put(0), 1);
     metadata = metadata.withLifetime(0, 10);
@@ -109,7 +109,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void kvCasRestartsAtZeroAfterRemoval() throws Exception {
+  void vaultCasRestartsAtZeroAfterSecretIsRemoved() throws Exception {
     versions("xx");
     metadata = MetadataFields.removed(2);
     assertThat(commands(NEWEST, put(0))).containsExactly(WRITE);
@@ -124,7 +124,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void patchDerivesFromSelectedVersionAndWipesResult() throws Exception {
+  void patchBuildsOnLatestLiveVersionAndZeroesPlaintextAfterward() throws Exception {
     versions("lld");
     byte[] derived;
     try (Plan plan = plan(CURRENT, patch(ANY))) {
@@ -144,7 +144,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void onlyNativeChangeRequiresSecret() throws Exception {
+  void deletingOrRestoringMissingSecretFailsOnlyOnNativeApi() throws Exception {
     for (Action action : Action.values()) {
       assertThatThrownBy(() -> plan(CURRENT, change(action, 1L))).isSameAs(NO_SECRET);
       assertThat(commands(NEWEST, change(action, 1L))).isEmpty();
@@ -152,7 +152,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void kvChangeSkipsVersionsWithoutEffect() throws Exception {
+  void vaultDeleteUndeleteAndDestroySkipUnaffectedVersions() throws Exception {
     versions("xdl");
     assertThat(commands(NEWEST, change(Action.DELETE, 1L, 2L, 3L, 4L)))
         .containsExactly(new SecretCommand.DeleteVersions(List.of(3L)));
@@ -164,7 +164,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void changeOfAllVersionsNamesEachNumber() throws Exception {
+  void destroyAllExpandsToExplicitVersionNumbers() throws Exception {
     versions("dll");
     assertThat(commands(CURRENT, new VersionChange(Action.DESTROY, List.of(), true, ANY)))
         .containsExactly(new SecretCommand.DestroyVersions(List.of(1L, 2L, 3L)));
@@ -181,7 +181,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void removalDestroysVersionsSinceLastRemoval() throws Exception {
+  void removingRecreatedSecretDestroysOnlyNewVersions() throws Exception {
     assertThat(commands(NEWEST, new Removal())).isEmpty();
     versions("xxll");
     metadata = MetadataFields.removed(2);
@@ -191,7 +191,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void typedWriteSkipsUnchangedMetadata() throws Exception {
+  void writeWithUnchangedAttributesDoesNotRewriteMetadata() throws Exception {
     versions("l");
     assertThat(commands(CURRENT, new TypedWrite(metadata.attributes(), JSON, "", null, null))).containsExactly(WRITE);
     assertThat(commands(CURRENT, new TypedWrite(metadata.attributes(), null, "", null, null))).isEmpty();
@@ -200,7 +200,7 @@ class SecretWriteTest {
   }
 
   @Test
-  void metadataWriteTargetsSecretOrDefaults() throws Exception {
+  void metadataWriteUpdatesEitherSecretOrTenantDefaults() throws Exception {
     defaults = defaults.withCasRequired(true);
     MetadataUpdate update = old -> old.withMaxVersions(4);
     Plan own = plan(NEWEST, new MetadataWrite(update, new byte[0], false));

@@ -198,7 +198,7 @@ class WriteExecutorTest {
 
   @ParameterizedTest
   @CsvSource({"4, 4", "4, 5", "5, 5"})
-  void retryCommitsOnceAndReusedIdIsRejected(int firstLevel, int retryLevel) throws Exception {
+  void retryCommitsOnceAndReusedRequestIdIsRejected(int firstLevel, int retryLevel) throws Exception {
     raiseLevelTo(firstLevel);
     Credential caller = Credential.certificate(SUPERUSER);
     for (Map.Entry<String, Write> write : writes().entrySet()) {
@@ -224,7 +224,7 @@ class WriteExecutorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void concurrentPutFailsCasAndReplansPatch(int level) throws Exception {
+  void concurrentPutFailsCasWriteAndMakesPatchRetryOnNewVersion(int level) throws Exception {
     raiseLevelTo(level);
     for (VersionSelection selection : VersionSelection.values()) {
       long seen = put(PATH);
@@ -249,7 +249,7 @@ class WriteExecutorTest {
   }
 
   @Test
-  void putHonorsCasRequiredThatNodeHasNotSeen() throws Exception {
+  void putOnLaggingNodeHonorsNewCasRequiredSetting() throws Exception {
     raiseLevelTo(FeatureLevel.PRECONDITIONS);
     beforeNextApply = () -> updateMetadata(old -> old.withCasRequired(true));
     assertThatThrownBy(() -> put(PATH)).isSameAs(SecretService.CAS_REQUIRED);
@@ -261,7 +261,7 @@ class WriteExecutorTest {
   }
 
   @Test
-  void putHonorsMaxVersionsThatNodeHasNotSeen() throws Exception {
+  void putOnLaggingNodeHonorsNewMaxVersionsSetting() throws Exception {
     raiseLevelTo(FeatureLevel.PRECONDITIONS);
     updateMetadata(old -> old.withMaxVersions(1));
     put(PATH);
@@ -272,7 +272,7 @@ class WriteExecutorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {OLD_LEVEL, FeatureLevel.PRECONDITIONS})
-  void putRejectsRevocationThatNodeHasNotSeen(int level) throws Exception {
+  void putOnLaggingNodeRejectsJustRevokedToken(int level) throws Exception {
     raiseLevelTo(level);
     String token = tokens.issue(Credential.certificate(SUPERUSER), new Tokens.Lifetime(Token.Type.SERVICE, 0, 0),
         Token.UNLIMITED).text();

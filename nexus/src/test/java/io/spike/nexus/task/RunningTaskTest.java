@@ -98,7 +98,7 @@ class RunningTaskTest {
   }
 
   @Test
-  void wakeDuringRunSkipsNextPause() throws Exception {
+  void wakeUpDuringRunStartsNextRunImmediately() throws Exception {
     SynchronousQueue<Integer> runs = new SynchronousQueue<>();
     AtomicInteger count = new AtomicInteger();
     RunningTask running = PeriodicTask.of("test", INTERVAL, () -> {

@@ -15,7 +15,7 @@ class RunningCountsTest {
   private static final TenantScopes.ScopeId SCOPE = new TenantScopes.ScopeId(1, 1);
 
   @Test
-  void concurrentRequestsShareOneCount() {
+  void concurrentRequestsShareOneFolderUsageComputation() {
     List<TenantScopes.ScopeId> counted = new CopyOnWriteArrayList<>();
     CompletableFuture<Optional<Mutation>> end = new CompletableFuture<>();
     try (RunningCounts counts = new RunningCounts(scope -> {

@@ -15,7 +15,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void scopePilotCannotExhaustTenantsScopes() {
+  void folderAdminCannotUseUpTenantsMaxNumberOfQuotas() {
     Set<String> full = limited("team-a/", ScopeLimits.MAX_PER_PILOT);
     assertThat(ScopeLimits.capacityError(limited("team-a/", ScopeLimits.MAX_PER_PILOT - 1), "team-a/")).isNull();
     assertThat(ScopeLimits.capacityError(full, "team-a/"))
