@@ -37,7 +37,7 @@ class AttributeRulesTest {
   }
 
   @Test
-  void onlyWorkloadSecretAllowsSpiffeId() {
+  void spiffeIdAttributeIsAllowedOnlyForWorkloadSecretType() {
     assertThat(check(SecretType.WORKLOAD, "spiffe://example.org/ns/web/sa/Shop_1.x", "a")).isNull();
     assertThat(check(SecretType.RAW, "spiffe://example.org/a", "a")).startsWith("spiffeId is allowed only");
   }

@@ -14,7 +14,7 @@ class LoginPatternTest {
   }
 
   @Test
-  void matchesEquivalentRegularExpression() {
+  void wildcardPatternMatchesLikeEquivalentRegularExpression() {
     Random random = new Random(36);
     for (int i = 0; i < 5000; i++) {
       String pattern = text(random, "a.*");
@@ -25,7 +25,7 @@ class LoginPatternTest {
   }
 
   @Test
-  void onlyEmptyPatternSelectsRecordWithoutLogin() {
+  void auditRecordWithoutLoginNameMatchesOnlyEmptyPattern() {
     assertThat(LoginPattern.selects("", "")).isTrue();
     assertThat(LoginPattern.selects("", "idp:alice")).isTrue();
     assertThat(LoginPattern.selects("*", "")).isFalse();

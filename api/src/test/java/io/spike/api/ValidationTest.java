@@ -64,12 +64,12 @@ class ValidationTest {
   @ValueSource(strings = {"spiffe://a", "^spiffe://a$", "^spiffe://example\\.org/.*$", "spiffe://a/b/",
       "^spiffe://.*/x_y//z",
       "spiffe://[a-z]+/(b)?", "spiffe://a/b/c$"})
-  void idPatternAcceptsUpstreamPatterns(String pattern) {
+  void spiffeIdPatternsValidInGoSpikeAreAccepted(String pattern) {
     assertThat(Validation.spiffeIdPattern(pattern)).isNull();
   }
 
   @Test
-  void idPatternAcceptsAnyTextWithinLimit() {
+  void spiffeIdPatternAcceptsAnyNonEmptyTextUpTo1000Bytes() {
     assertThat(Validation.spiffeIdPattern("(?i)^spiffe://a_b/(c|d)/[^/]{1,9}$")).isNull();
     assertThat(Validation.spiffeIdPattern("")).isEqualTo("spiffeidPattern must not be empty");
     assertThat(Validation.spiffeIdPattern("a".repeat(1001))).contains("at most 1000 bytes");
@@ -83,7 +83,7 @@ class ValidationTest {
   }
 
   @Test
-  void keyNamesReportsInvalidName() {
+  void secretKeyNameWithControlCharacterIsRejected() {
     assertThat(Validation.keyNames(SecretValues.of(Map.of("good", "1", "b\td", "2")))).startsWith("key name");
     assertThat(Validation.keyNames(SecretValues.none())).isNull();
     assertThat(Validation.keyNames(null)).isNull();

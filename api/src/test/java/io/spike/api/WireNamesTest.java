@@ -14,7 +14,7 @@ class WireNamesTest {
   @CsvSource({"API_BAD_REQUEST, api_bad_request, 400", "ACCESS_UNAUTHORIZED, access_unauthorized, 401",
       "API_NOT_FOUND, api_not_found, 404", "API_INTERNAL_ERROR, api_internal_error, 500",
       "STATE_NOT_READY, state_not_ready, 503"})
-  void errorCodesMatchUpstreamNamesAndStatuses(ErrorCode code, String wire, int status) {
+  void errorCodeNamesAndHttpStatusesMatchGoSpike(ErrorCode code, String wire, int status) {
     assertThat(code.wire()).isEqualTo(wire);
     assertThat(code.status()).isEqualTo(status);
     assertThat(ErrorCode.fromWire(wire)).isEqualTo(code);
@@ -22,7 +22,7 @@ class WireNamesTest {
   }
 
   @Test
-  void unknownCodeIsGeneralFailureAndEmptyIsNull() {
+  void unknownErrorCodeParsesAsGeneralFailureAndEmptyAsNull() {
     assertThat(ErrorCode.fromWire("shamir_nil_shard")).isEqualTo(ErrorCode.GEN_GENERAL_FAILURE);
     assertThat(ErrorCode.fromWire("")).isNull();
     assertThat(ErrorCode.fromWire(null)).isNull();
@@ -30,7 +30,7 @@ class WireNamesTest {
   }
 
   @Test
-  void reasonsAreWrittenWithHyphens() {
+  void notReadyReasonsAreSerializedWithHyphens() {
     assertThat(Reason.NO_LEADER.wire()).isEqualTo("no-leader");
     for (Reason reason : Reason.values()) {
       assertThat(Reason.fromWire(reason.wire())).isEqualTo(reason);
@@ -47,7 +47,7 @@ class WireNamesTest {
   }
 
   @Test
-  void positionsParseAndCompareByEpochFirst() {
+  void logPositionsParseAndCompareByEpochFirst() {
     assertThat(Position.parse("2.7")).isEqualTo(new Position(2, 7)).hasToString("2.7")
         .isGreaterThan(Position.parse("1.900")).isLessThan(Position.parse("2.8"));
   }

@@ -40,7 +40,7 @@ class BenchTest {
   @ParameterizedTest
   @ValueSource(strings = {"--rounds=0", "--secrets=0", "--warm-up=-1", "--concurrency=0", "--against=/no/such/vault",
       "--plot=/no/such/plot.svg", "--plot=."})
-  void vaultRejectsInvalidFlagsBeforeStarting(String argument) {
+  void vaultBenchmarkRejectsInvalidFlagsBeforeStarting(String argument) {
     StringWriter err = new StringWriter();
     assertThat(run(err, "vault", argument)).isEqualTo(1);
     assertThat(err.toString()).contains(argument.substring(0, argument.indexOf('='))).hasLineCount(1);
@@ -56,7 +56,7 @@ class BenchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "false"})
-  void vaultRejectsOtherProgramsBeforeStarting(String program) {
+  void vaultBenchmarkRejectsBinaryOtherThanVaultOrOpenBao(String program) {
     StringWriter err = new StringWriter();
     assertThat(run(err, "vault", "--against", program)).isEqualTo(2);
     assertThat(err.toString()).contains("does not report Vault or OpenBao").hasLineCount(1);
@@ -65,7 +65,7 @@ class BenchTest {
   @ParameterizedTest
   @ValueSource(strings = {"list --our-client", "cipher --our-client", "connect --our-client",
       "read --our-client --bare"})
-  void ourClientFlagIsRejectedWhereUnsupported(String command) {
+  void clientSelectionFlagIsRejectedByBenchmarksThatLackIt(String command) {
     StringWriter err = new StringWriter();
     assertThat(run(err, command.split(" "))).isEqualTo(1);
     assertThat(err.toString()).contains("--our-client ").hasLineCount(1);
@@ -114,7 +114,7 @@ class BenchTest {
   }
 
   @Test
-  void failedStepsDoNotEndRun(@TempDir Path directory) throws IOException {
+  void fullRunContinuesAfterBenchmarkFails(@TempDir Path directory) throws IOException {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     Path json = directory.resolve("run.json");
@@ -138,7 +138,7 @@ class BenchTest {
 
   @ParameterizedTest
   @CsvSource({"500, 2.0, true", "500, 2.1, false", "0, 1, false"})
-  void atLeastComparesRoundsWithSameConcurrency(int baseline, double minRatio, boolean reached) {
+  void minimumBaselineRatioIsCheckedAtSameConcurrency(int baseline, double minRatio, boolean reached) {
     BaselineOptions options = new BaselineOptions(true, minRatio);
     List<Series> references = baseline == 0
         ? List.of()

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ColdStartTest {
 
   @Test
-  void ratioPairsEachStartWithEmptyMain() throws Exception {
+  void startupTimeIsReportedRelativeToEmptyJavaProgram() throws Exception {
     Report report = ColdStart.report("here", List.of("get 400000", "get 600000", "get 500000", "empty 50000",
         "empty 50000", "empty 100000", "spike secret get, cold: median of 3 500 ms"));
     assertThat(ColdStart.summary(report)).contains("ratio: 10.0", "(5.0", " - 12.0");

@@ -37,7 +37,7 @@ class CompareTest {
   }
 
   @Test
-  void comparesFullRunsByStep() throws Exception {
+  void multiBenchmarkResultFilesAreComparedPerBenchmark() throws Exception {
     Path before = run("before.json", 900, 1_000, 1_100);
     Path after = run("after.json", 2_000, 2_100, 2_200);
     assertThat(compare(before, after)).isZero();
@@ -48,7 +48,7 @@ class CompareTest {
   }
 
   @Test
-  void ignoresGoalsInFilesOfEarlierVersions() throws Exception {
+  void obsoleteGoalsFieldInOldResultFileIsIgnored() throws Exception {
     Path before = run("before.json", 1_000);
     Files.writeString(before, Files.readString(before).replace("\"goals\":[]",
         "\"goals\":[{\"goal\":\"writes\",\"value\":1.0,\"verdict\":\"missed\"}]"));

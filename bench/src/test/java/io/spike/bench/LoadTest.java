@@ -36,7 +36,7 @@ class LoadTest {
   }
 
   @Test
-  void overrunningOperationAffectsRateAndLatency() throws InterruptedException {
+  void operationOutlastingMeasurementWindowCountsInRateAndLatency() throws InterruptedException {
     AtomicInteger calls = new AtomicInteger();
     Round round = Load.closed(1, Duration.ZERO, SHORT, () -> {
       Duration pause = calls.getAndIncrement() == 0 ? SHORT.multipliedBy(2) : Duration.ZERO;

@@ -33,7 +33,7 @@ class ReportTest {
   }
 
   @Test
-  void diskResultHasNoRatio() {
+  void fsyncBaselineIsPrintedWithoutThroughputRatio() {
     Series disk = Series.of("disk", "fsync", round(1, 300, Map.of()));
     Report report = new Report("write", "here", 256, 0, List.of(ours(round(1, 100, Map.of()))), List.of(disk));
     assertThat(report.table()).contains("fsync, 1 in flight: 300/s").doesNotContain("times that");

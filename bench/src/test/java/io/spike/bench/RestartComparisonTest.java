@@ -26,7 +26,7 @@ class RestartComparisonTest {
   }
 
   @Test
-  void measuresSupportedWorkloadsAtTheirConcurrency() throws Exception {
+  void eachClusterRunsItsSupportedWorkloadsAtPerWorkloadConcurrency() throws Exception {
     assertThat(run(2, new FakeCluster("A", true), new FakeCluster("B", false)))
         .allSatisfy(series -> assertThat(series.rounds()).hasSize(2))
         .extracting(Series::key, Series::inFlight).containsExactly(tuple("a-put", 3), tuple("a-get", 3),
@@ -35,7 +35,7 @@ class RestartComparisonTest {
   }
 
   @Test
-  void disconnectsBeforeEveryLoadAndBeforeStopping() throws Exception {
+  void clientsDisconnectBeforeEachWorkloadAndBeforeClusterStops() throws Exception {
     run(1, new FakeCluster("A", true));
     assertThat(Collections.frequency(events, "disconnect")).isEqualTo(2 * KvWorkload.values().length + 1);
     assertThat(events).endsWith("disconnect", "stop A");

@@ -19,7 +19,7 @@ class RunLoopTest {
   private static final Duration SHORT = Duration.ofMillis(50);
 
   @Test
-  void subjectOrderReversesEachRound() throws Exception {
+  void orderOfMeasuredSystemsReversesEachRound() throws Exception {
     AtomicInteger calls = new AtomicInteger();
     Subject first = new Subject("a", "first", () -> pause(calls), Stream::empty, Path.of(""));
     Subject second = new Subject("b", "second", () -> pause(calls), Stream::empty, Path.of(""));
@@ -32,7 +32,7 @@ class RunLoopTest {
   }
 
   @Test
-  void subjectIsOpenOnlyWhileMeasured() throws Exception {
+  void setupAndTeardownSurroundEachMeasurementOfSystem() throws Exception {
     List<String> messages = new ArrayList<>();
     Subject withSetup = new Subject("a", "first", () -> LockSupport.parkNanos(1_000_000), Stream::empty, Path.of(""),
         () -> {
@@ -45,7 +45,7 @@ class RunLoopTest {
   }
 
   @Test
-  void medianIsMiddleRoundByRate() {
+  void medianRoundIsChosenByThroughput() {
     List<Round> rounds = Stream.of(200, 1000, 50).map(RunLoopTest::round).toList();
     Series series = new Series("a", "a", rounds);
     assertThat(series.median()).isSameAs(rounds.getFirst());
@@ -54,7 +54,7 @@ class RunLoopTest {
   }
 
   @Test
-  void meterReportsCpuAndMemory() throws InterruptedException {
+  void usageMeterReportsProcessCpuAndMemory() throws InterruptedException {
     Usage.Meter meter = new Usage.Meter(Stream.of(ProcessHandle.current()), Path.of(""));
     long end = System.nanoTime() + Duration.ofMillis(300).toNanos();
     long sum = 0;

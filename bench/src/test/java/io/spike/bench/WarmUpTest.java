@@ -23,7 +23,7 @@ class WarmUpTest {
   }
 
   @Test
-  void endsAfterFourPeriodsWithoutGrowth() {
+  void endsAfterFourPeriodsWithoutThroughputIncrease() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (double rate : new double[]{1000, 1015, 1005, 1012}) {
       warmUp.add(rate, 0);
@@ -34,7 +34,7 @@ class WarmUpTest {
   }
 
   @Test
-  void smallGainsAccumulateAsGrowth() {
+  void continuesWhileThroughputRisesInSmallSteps() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     double rate = 1000;
     for (int i = 0; i < 12; i++) {
@@ -44,7 +44,7 @@ class WarmUpTest {
   }
 
   @Test
-  void endsAtMaxPeriodsDespiteGrowth() {
+  void endsAtMaxPeriodsDespiteRisingThroughput() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     double rate = 1;
     for (int i = 0; i < WarmUp.MAX; i++) {
@@ -55,7 +55,7 @@ class WarmUpTest {
   }
 
   @Test
-  void continuesWhileCompilersAreBusy() {
+  void continuesWhileJitCompilersAreBusy() {
     WarmUp warmUp = new WarmUp(WarmUp.MAX);
     for (int i = 0; i < 10; i++) {
       warmUp.add(1000, 0.2);
@@ -78,7 +78,7 @@ class WarmUpTest {
   }
 
   @Test
-  void alreadyWarmCodeNeedsOnePeriod() {
+  void previouslyWarmedUpCodePathGetsOnlyOneWarmUpPeriod() {
     Session session = new Session(12);
     Subject gets = subject().withCode("read");
     assertThat(session.warmUpPeriods(gets)).isEqualTo(12);

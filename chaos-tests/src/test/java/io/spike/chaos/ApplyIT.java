@@ -95,7 +95,7 @@ class ApplyIT {
   }
 
   @Test
-  void randomTreeWithSpecialCharactersRoundTrips() throws Exception {
+  void randomSecretsWithSpecialCharactersSurviveApplyAndExport() throws Exception {
     Random random = new Random(37);
     String clusters = object(2, c -> quote(c + text(random) + c) + ":{\"namespaces\":"
         + object(2, n -> quote(n + text(random) + n) + ":{\"secrets\":" + secrets(random) + "}")
@@ -210,7 +210,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void incompleteExportFails() throws IOException {
+  void exportFailsWithoutOutputIfAnySecretIsUnreadable() throws IOException {
     client.put(folder("tree-whole") + "valid", null);
     allowReader("tree-whole");
     assertThat(asReader("export --tenant tree-whole").orFail().out()).contains("\"valid\"");
@@ -243,7 +243,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void applyKeepsUnusualKeysAndReplacesDeletedVersion() throws IOException {
+  void applyRecreatesDeletedSecretWithEmptyAndOverlongKeyNames() throws IOException {
     String path = folder("tree-keys") + "a";
     String json = "{\"\":1,\"a\\tb\":2,\"" + "k".repeat(251) + "\":{\"" + "k".repeat(50_001) + "\":3}}";
     client.writeJson(new WriteJsonRequest(path, json.getBytes(StandardCharsets.UTF_8), false, OptionalLong.empty()));
@@ -287,7 +287,7 @@ class ApplyIT {
 
   @Test
   @Tag("packaging")
-  void moveKeepsAttributesAndDeniedReadsReportCause() throws IOException {
+  void movedSecretsKeepExpiryAndWorkloadRestrictionAndExplainDenials() throws IOException {
     String from = folder("tree-move");
     String to = "tenants/tree-move/moved/";
     spike("apply -f " + file("tree-move", "'bound':" + BOUND + ",'old':" + EXPIRED)).orFail();

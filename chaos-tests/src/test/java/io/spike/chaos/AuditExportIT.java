@@ -79,7 +79,7 @@ class AuditExportIT {
   }
 
   @Test
-  void exportDefersSealedTenantAndReportsErasedTenant() throws Exception {
+  void exportPostponesSealedTenantEntriesAndReportsErasedTenant() throws Exception {
     String from = newestPosition();
     spike("secret put tenants/se/db v=1");
     read("tenants/se/db", 1);

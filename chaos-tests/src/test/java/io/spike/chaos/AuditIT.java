@@ -46,7 +46,7 @@ class AuditIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Test
-  void leakExampleSucceeds() {
+  void leakedSecretInvestigationExampleScriptSucceeds() {
     assertThat(Spike.script(Map.of(), "examples/leak.sh").orFail().out()).endsWith("done\n");
   }
 

@@ -43,7 +43,7 @@ class BadInputIT {
   }
 
   @Test
-  void missingSecretOrProcessIsReported(ProcessCluster cluster) {
+  void unknownSecretPathOrNodeNameIsReported(ProcessCluster cluster) {
     assertFails(run(cluster, "secret", "get", "no/such/secret"), NOT_FOUND, "not found");
     assertFails(run(cluster, "dev", "kill", "nexus-9", "--data", cluster.directory().toString()), UNAVAILABLE,
         "nexus-9");

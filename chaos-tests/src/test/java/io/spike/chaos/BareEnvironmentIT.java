@@ -42,7 +42,7 @@ class BareEnvironmentIT {
   }
 
   @Test
-  void devAsPreservesCallerEnvironment(ProcessCluster cluster) throws Exception {
+  void commandRunUnderDevIdentityKeepsCallerEnvironment(ProcessCluster cluster) throws Exception {
     String script = "\"$0\" dev --data .spike as spiffe://spike.ist/workload/shop -- sh -c"
         + " 'echo \"${LC_ALL-none} ${JDK_JAVA_OPTIONS-none}\"'";
     assertThat(runScript(cluster, "LC_ALL=C", script)).isEqualTo("C none\n");

@@ -29,7 +29,7 @@ class BenchmarkCommandsIT {
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "more of the same: part of scripts/nightly.sh")
   @ValueSource(strings = {"mix --concurrency 4", "connect --concurrency 4 --bare", "list --concurrency 4",
       "cipher --concurrency 4 --value-bytes 4096"})
-  void otherScenariosReportResultsAndBaselines(String scenario, ProcessCluster cluster) {
+  void additionalBenchmarkScenariosPrintResultsAndBaselines(String scenario, ProcessCluster cluster) {
     benchmarkReportsResultsAndBaselines(scenario, cluster);
   }
 
@@ -58,14 +58,15 @@ class BenchmarkCommandsIT {
   }
 
   @Test
-  void failoverMeasuresWritePause(ProcessCluster cluster, @TempDir Path directory)
+  void failoverBenchmarkMeasuresWriteDowntimeAfterLeaderKill(ProcessCluster cluster, @TempDir Path directory)
       throws IOException {
     measurePause(List.of("failover", "--times", "1"), "failover", "the leader is killed", cluster, directory);
   }
 
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.nightly", matches = "true", disabledReason = "more of the same: part of scripts/nightly.sh")
-  void plannedFailoverMeasuresWritePause(ProcessCluster cluster, @TempDir Path directory) throws IOException {
+  void failoverBenchmarkMeasuresWriteDowntimeAfterGracefulLeaderStop(ProcessCluster cluster, @TempDir Path directory)
+      throws IOException {
     measurePause(List.of("failover", "--times", "1", "--planned"), "transfer", "the leader is asked to stop", cluster,
         directory);
   }

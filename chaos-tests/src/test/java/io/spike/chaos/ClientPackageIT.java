@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientPackageIT {
 
   @Test
-  void clientPackageNeedsNoServerJarsOrLinuxCalls(ProcessCluster cluster, @TempDir Path directory)
+  void clientPackageRunsWithoutServerJarsOrLinuxSpecificCode(ProcessCluster cluster, @TempDir Path directory)
       throws Exception {
     Spike.run(Map.of(), "package", "--client", directory.toString()).orFail();
     Path archive = list(directory).getFirst();

@@ -23,7 +23,7 @@ class ConsoleIT {
 
   @Test
   @Timeout(600)
-  void leakInvestigationWorksInChromium(@TempDir Path home) throws Exception {
+  void leakedSecretInvestigationWorksInChromium(@TempDir Path home) throws Exception {
     Path console = Spike.root().resolve("console");
     Prerequisites.requireCommand("Chromium", "chromium", "--version");
     Prerequisites.requireCommand("oidc-provider for node", "node", "-e", "require.resolve('oidc-provider')");

@@ -46,7 +46,7 @@ class DevStartIT {
 
   /** The foreign server could belong to another development cluster. */
   @Test
-  void foreignServerOnPortIsNotMistakenForNode(ProcessCluster cluster) throws Exception {
+  void unrelatedServerOnPortIsNotMistakenForNode(ProcessCluster cluster) throws Exception {
     try (ProcessCluster.Client client = cluster.client()) {
       Health.awaitHealthy(client.spike());
       String port = Objects.requireNonNull(cluster.environmentOf(NODE).get("SPIKE_NEXUS_HEALTH_PORT"));
@@ -67,7 +67,7 @@ class DevStartIT {
   }
 
   @Test
-  void devAsForwardsSigterm(ProcessCluster cluster) throws Exception {
+  void commandRunUnderDevIdentityReceivesForwardedSigterm(ProcessCluster cluster) throws Exception {
     Process as = Spike.command("dev", "as", "--data", cluster.directory().toString(), "spiffe://spike.ist/workload/web",
         "--", "sh", "-c", "trap 'echo told; exit 7' TERM; echo runs; while :; do sleep 0.1; done").start();
     try (BufferedReader out = as.inputReader()) {
@@ -79,7 +79,7 @@ class DevStartIT {
   }
 
   @Test
-  void devAsReplacesSuperuserToken(ProcessCluster cluster) throws Exception {
+  void commandRunUnderDevIdentityDoesNotInheritSuperuserToken(ProcessCluster cluster) throws Exception {
     String id = "spiffe://spike.ist/workload/web";
     ProcessBuilder as = Spike.command("dev", "as", "--data", cluster.directory().toString(), id, "--", "sh", "-c",
         "curl -sS --cacert \"$VAULT_CACERT\" -H \"X-Vault-Token: $VAULT_TOKEN\" \"$VAULT_ADDR/v1/auth/token/lookup-self\"");

@@ -132,7 +132,7 @@ class DiskIT {
 
   /** The journal's disk has a single page, which a few records fill until they reach the log. */
   @Test
-  void fullJournalRejectsReadsAndLosesNoRecord() throws Exception {
+  void fullAuditDiskRejectsReadsAndEveryServedReadIsRecorded() throws Exception {
     requireDisks();
     String path = "tenants/disk/secret";
     Path home = directory.resolve("journal-cluster");

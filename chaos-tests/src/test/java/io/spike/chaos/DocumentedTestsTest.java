@@ -23,7 +23,7 @@ class DocumentedTestsTest {
   private static final Pattern TEST_FILE = Pattern.compile("Invariant(\\d+)\\w+(?:Test|IT)\\.java");
 
   @Test
-  void everyInvariantHasNumberedTest() throws IOException {
+  void everyDocumentedInvariantHasTestClassWithItsNumber() throws IOException {
     String page = Files.readString(ROOT.resolve("docs/contributing/architecture.md"));
     int section = page.indexOf("## Invariants");
     List<Integer> documented = ROW.matcher(page).region(section, page.indexOf("\n## ", section)).results()

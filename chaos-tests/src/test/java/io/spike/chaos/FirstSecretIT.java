@@ -60,7 +60,7 @@ class FirstSecretIT {
 
   @Test
   @Tag("packaging")
-  void cipherRoundTripsAndRejectsCorruptBlob(ProcessCluster cluster)
+  void encryptDecryptRoundTripsAndRejectsCorruptCiphertext(ProcessCluster cluster)
       throws IOException {
     Path plain = Files.writeString(home.resolve("plain"), "a text\n");
     Path blob = home.resolve("blob");

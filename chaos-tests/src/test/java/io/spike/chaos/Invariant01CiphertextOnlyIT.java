@@ -72,7 +72,7 @@ class Invariant01CiphertextOnlyIT {
 
   /** The names of the nodes are in the clear in the Raft log: its first entry lists the members. */
   @Test
-  void diskSearchFindsKnownPlaintext(ProcessCluster cluster) throws IOException {
+  void plaintextScannerFindsStringKnownToBeOnDisk(ProcessCluster cluster) throws IOException {
     List<String> found = new ArrayList<>();
     search(cluster.directory(), (file, content) -> {
       if (indexOf(content, "nexus-1".getBytes(StandardCharsets.UTF_8)) >= 0) {

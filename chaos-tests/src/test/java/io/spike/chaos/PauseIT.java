@@ -59,7 +59,7 @@ class PauseIT {
   /** After the twenty-minute request window, only their expiry keeps old proposals from being applied. */
   @Test
   @EnabledIfSystemProperty(named = "spike.chaos.pause-seconds", matches = "[1-9].*")
-  void proposalsExpireDuringPauseBeyondRequestWindow() throws Exception {
+  void inFlightWritesAreNotAppliedAfterPauseBeyondDeduplicationWindow() throws Exception {
     try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"));
         ProcessCluster.Client client = cluster.client()) {
       Health.awaitHealthy(client.spike());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class ProofIT {
 
   @Test
-  void proofExampleVerifiesOfflineAndDetectsTampering() {
+  void auditProofExampleScriptVerifiesOfflineAndDetectsTampering() {
     String out = Spike.script(Map.of(), "examples/proof.sh").orFail().out();
 
     assertThat(out).contains("the cluster is stopped\n", "Kind       SecretWritten\n", "Path       db/creds\n",

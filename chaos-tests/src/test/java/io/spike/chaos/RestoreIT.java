@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class RestoreIT {
 
   @Test
-  void restoreExampleSucceeds() {
+  void backupAndRestoreExampleScriptSucceeds() {
     String out = Spike.script(Map.of(), "examples/restore.sh").orFail().out();
 
     assertThat(out).contains("Signed     all entries\n", "Recovery shards needed to unseal it: 2 of 3",

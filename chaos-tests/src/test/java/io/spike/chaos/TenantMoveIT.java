@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class TenantMoveIT {
 
   @Test
-  void tenantRollbackAndMoveKeepVersions() {
+  void tenantRollbackAndMoveToAnotherClusterKeepSecretVersions() {
     String out = Spike.script(Map.of(), "examples/move-tenant.sh").orFail().out();
 
     assertThat(out).endsWith("done\n")

@@ -67,12 +67,12 @@ class VocabularyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"theirs", "THEIR_KEY", "createANewKey", "waitForGoodbye", "--patience 5s"})
-  void ignoresOtherWordsAndReleasedNames(String line) {
+  void bannedTermScanIgnoresSimilarWordsAndAllowlistedNames(String line) {
     assertThat(nonstandardTerms(line)).isEmpty();
   }
 
   @Test
-  void findsOnlySnakeCaseMethods() {
+  void methodNameScanFlagsSnakeCaseButNotCamelCase() {
     assertThat(snakeCaseMethods("void put_is_rejected() {")).containsExactly("put_is_rejected");
     assertThat(snakeCaseMethods("void putIsRejected(int _) { run(MAX_SIZE); }")).isEmpty();
   }

@@ -45,7 +45,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void checkpointAndKeyArePrintedUnchanged() {
+  void signedCheckpointAndVerificationKeyArePrintedVerbatim() {
     String checkpoint = log.bundle(SECRET).checkpoint();
     nexus.respond("/v1/audit/checkpoint", 200, checkpoint).respond("/v1/audit/key", 200, log.key() + "\n");
 
@@ -94,7 +94,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void proofWithoutDetailsIsWrittenAsIncomplete() {
+  void proofLackingActorAndPathIsPrintedWithIncompleteExitCode() {
     nexus.respond("/v1/audit/prove", 200, log.json(SECRET).replaceFirst("\"parts\":\\[.*?]", "\"parts\":[]"));
     Result result = online("audit prove 4");
     assertThat(result.out()).contains("\"inclusion\"");
@@ -103,7 +103,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void verifyRejectsForgedBundle() throws IOException {
+  void verifyRejectsForgedProof() throws IOException {
     Path forged = file("forged.json", log.json(SECRET).replace("\"path\":\"db/creds\"", "\"path\":\"db/other\""));
     assertThat(offline.run("audit verify " + forged + " --log-key " + log.key())).isEqualTo(new Result(
         ExitCode.VERIFICATION_FAILED, "",
@@ -120,7 +120,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void consistencyAcceptsGrownLogAndPrintsCheckpoint() throws IOException {
+  void consistencyCheckAcceptsAppendedLogAndPrintsNewCheckpoint() throws IOException {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
     assertThat(consistency(first, log.consistency(6))).isEqualTo(new Result(ExitCode.OK, newest,
@@ -131,7 +131,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void consistencyRejectsTruncatedOrForkedLog() throws IOException {
+  void consistencyCheckRejectsTruncatedOrForkedLog() throws IOException {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
     assertThat(consistency(newest, consistencyResponse(first)))
@@ -154,7 +154,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void consistencyRejectsForgedCheckpoint() throws IOException {
+  void consistencyCheckRejectsForgedCheckpoint() throws IOException {
     String newest = log.checkpoints().getLast();
     String forged = newest.replace("\n8\n", "\n9\n");
     nexus.requests.clear();
@@ -169,7 +169,7 @@ class AuditCommandsTest {
   }
 
   @Test
-  void consistencyValidatesInputBeforeConnecting() throws IOException {
+  void consistencyCheckValidatesInputBeforeConnecting() throws IOException {
     assertThat(offline.run("audit consistency /no/such")).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: 'spike audit consistency' requires --log-key KEY or --log-key @FILE.\n"));
     assertThat(offline.run("audit consistency /no/such --log-key " + log.key())).isEqualTo(

@@ -130,7 +130,7 @@ class AuditExportTest {
   }
 
   @Test
-  void missingDetailsAreReportedWithoutBlocking() throws IOException {
+  void entriesWithUnreadableDetailsAreExportedAndReportedAsIncomplete() throws IOException {
     stubPage(1, 0, 4, entry(1, 7, false, false), entry(2, 7, false, false),
         entry(3, 8, true, false).replace("'kind'", "'withheld':'damaged','kind'"));
     Result result = export(directory.resolve("audit.jsonl").toString());
@@ -142,7 +142,7 @@ class AuditExportTest {
   }
 
   @Test
-  void unusedCredentialsAreRejectedWithoutEcho() throws IOException {
+  void misplacedCredentialOptionsAreRejectedWithoutPrintingSecrets() throws IOException {
     String headers = Files.writeString(directory.resolve("headers"), "\nBearer s3cret\n").toString();
     assertThat(export("https://127.0.0.1:1/", "--header-file", headers).err()).startsWith("Error: line 2 of")
         .doesNotContain("s3cret");

@@ -63,7 +63,7 @@ class AuditQueryTest {
   }
 
   @Test
-  void loginIsEscapedInEveryFormat() {
+  void loginNameIsEscapedInEveryOutputFormat() {
     String record = record(9).replace("}", ",'login':'=idp:a,\\u001b[2J\\nb'}");
     nexus.respond(QUERY, 200, "{'records':[" + record + "],'next':'','login':'*'}").respond("/v1/audit/why", 200,
         "{'position':'1.9','time':'2026-01-02T03:04:05Z','actor':'spiffe://a/b','login':'idp:a\\nb'}");
@@ -76,7 +76,7 @@ class AuditQueryTest {
   }
 
   @Test
-  void nodeIgnoringLoginFilterYieldsNoRecords() {
+  void resultsAreDiscardedIfServerIgnoresLoginNameFilter() {
     nexus.respond(QUERY, 200, "{'records':[" + record(9) + "],'groups':[{'key':'all','count':2}],'next':''}");
     assertThat(shell.run("audit query --login idp:a -f json")).isEqualTo(new Result(ExitCode.OK, "", ""));
     assertThat(shell.run("audit query --login idp:a --count").out()).isEqualTo("0\n");
@@ -109,7 +109,7 @@ class AuditQueryTest {
   }
 
   @Test
-  void blastRadiusIncludesExportedTenant() {
+  void blastRadiusReportIncludesTenantExportedByIdentity() {
     nexus.respond(QUERY, 200, "{'records':[],'groups':[{'key':'tenant export','count':1}],'next':''}")
         .respond(USES, 200, "{'uses':[{'path':'tenants/acme/','actor':'spiffe://a/b','read':true,'exported':true,"
             + "'version':0,'count':1,'first':'2026-01-02T03:04:05.6Z','last':'2026-01-02T03:04:05.6Z','policy':'role r',"
@@ -150,7 +150,7 @@ class AuditQueryTest {
   }
 
   @Test
-  void rotationDebtExplainsCarriedOverValues() {
+  void rotationReportShowsOldValuesStillPresentInNewerVersions() {
     nexus.respond(USES + " {'ignoreKeys':['user','host']}", 200, """
         {'uses':[{'path':'a','version':1,'state':'current','carried':{'version':2,'keyCount':1,'keys':['password']}},
           {'path':'b','version':1,'state':'current','carried':{'version':3,'keyCount':2}},
@@ -161,7 +161,7 @@ class AuditQueryTest {
   }
 
   @Test
-  void positionsFromAnotherLogAreRejected() {
+  void logPositionFromDifferentClusterHistoryIsRejected() {
     nexus.respond("/v1/audit/key", 200, "key", "X-Spike-Position", "2.90").respond(QUERY, 200, "{}")
         .respond("/v1/audit/log", 200, "{'entries':[],'next':99,'newest':90}")
         .respond("/v1/audit/log {'from':80,'to':80,'kind':''}", 200,

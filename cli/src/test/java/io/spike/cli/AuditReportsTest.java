@@ -54,13 +54,13 @@ class AuditReportsTest {
   }
 
   @Test
-  void diffMarksTransientSecretAsChanged() {
+  void diffShowsSecretCreatedAndDeletedWithinRangeAsChanged() {
     nexus.respond(DIFF, 200, "{'from':'1.2','to':'1.9','differences':[" + difference("", "", 4) + "]}");
     assertThat(shell.run("audit diff --from 1.2").out()).startsWith("~ secret app/db\n");
   }
 
   @Test
-  void replayForwardsSigtermToChild() throws Exception {
+  void auditReplayCommandForwardsSigtermToChildProcess() throws Exception {
     Process replay = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), Spike.class.getName(), "audit", "replay", "--to", "1.7", "--", "sh",
         "-c",
@@ -74,7 +74,7 @@ class AuditReportsTest {
   }
 
   @Test
-  void whyReportsUnknownReference() {
+  void explainingDenialWithUnknownRequestIdReportsNotFound() {
     nexus.respond("/v1/audit/why", 404, "{'err':'api_not_found'}").respond("/v1/audit/query", 200, "{}");
     assertThat(shell.run("why x"))
         .isEqualTo(new Result(ExitCode.NOT_FOUND, "",
@@ -95,7 +95,7 @@ class AuditReportsTest {
   }
 
   @Test
-  void replayAppliesToReadsAndRejectsWrites() {
+  void asOfVariableMakesReadsHistoricalAndRejectsWrites() {
     shell.environment.put("SPIKE_AS_OF", "1.7");
     nexus.respond("/v1/acl/policy?action=list", 200, "{'policies':[]}");
     shell.run("policy list");
@@ -107,14 +107,14 @@ class AuditReportsTest {
   }
 
   @Test
-  void replayPassesAsOfAndExitCodeThrough() {
+  void auditReplaySetsAsOfVariableAndReturnsChildExitCode() {
     assertThat(shell.run("audit", "replay", "--to", "1.7", "--", "/bin/sh", "-c", "[ $SPIKE_AS_OF = 1.7 ]").exitCode())
         .isZero();
     assertThat(shell.run("audit", "replay", "--to", "1.7", "--", "/bin/sh", "-c", "exit 9").exitCode()).isEqualTo(9);
   }
 
   @Test
-  void simulateShowsLostAccessAndApplyPrompts(@TempDir Path directory) throws IOException {
+  void policySimulationShowsLostAccessAndPromptsBeforeApplying(@TempDir Path directory) throws IOException {
     Files.writeString(directory.resolve("p.yaml"),
         "name: readers\nspiffeidPattern: ^spiffe://a/b$\npathPattern: ^x$\npermissions: [read]\n");
     String file = directory.resolve("p.yaml").toString();

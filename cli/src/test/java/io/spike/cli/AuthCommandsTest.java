@@ -38,7 +38,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void presetSuppliesIssuerAndTenantTemplate() {
+  void githubPresetFillsInIssuerUrlAndSpiffeIdTemplate() {
     nexus.respond(Routes.WHOAMI, 200, "{'roles':['scope tenants/acme']}");
 
     assertThat(sent("auth issuer create ci --preset github --audience spike --bound-claim repository_owner=acme"))
@@ -66,7 +66,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void newKeysReplaceSourceAndKeepRoles() {
+  void issuerUpdateWithStaticKeysDropsDiscoveryUrlAndKeepsRoles() {
     shell.input = "{}".getBytes(UTF_8);
 
     assertThat(sent("auth issuer update sso --keys -")).contains("'keys':'{}'", "'name':'admin'", "'cas':12")
@@ -74,7 +74,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void getOutputCanBeApplied() {
+  void issuerPrintedAsYamlCanBeReappliedUnchanged() {
     shell.input = shell.run("auth issuer get sso -f yaml").out().getBytes(UTF_8);
 
     assertThat(sent("auth issuer apply -f -")).isEqualTo(Routes.ISSUERS + " {'issuer':" + SSO + ",'cas':12}");
@@ -103,7 +103,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void rolePutListsRemovedConditionsWithoutPromptInScripts() {
+  void nonInteractiveRoleOverwriteListsRemovedSettingsWithoutPrompting() {
     nexus.respond(GET, 200, "{'issuers':[" + SSO.replace("900", "900,'maxTtlSeconds':3600,'tokenType':'batch'") + "]}");
 
     Result result = shell.run("auth role put sso admin --spiffe-id /a");
@@ -123,7 +123,7 @@ class AuthCommandsTest {
       update sso admin --bound-claim id=*;          n; true;  false
       update sso admin --bound-claim id=42;         n; false; true
       """)
-  void removingConditionPromptsOnTerminal(String command, String reply, boolean prompts, boolean writes) {
+  void removingLoginConditionFromRolePromptsOnTerminal(String command, String reply, boolean prompts, boolean writes) {
     shell.terminal = true;
     shell.input = (reply + "\n").getBytes(UTF_8);
 
@@ -132,7 +132,7 @@ class AuthCommandsTest {
   }
 
   @Test
-  void issuerUpdateAndApplyListRemovals() {
+  void issuerUpdateAndApplyPrintSettingsTheyRemove() {
     String bound = SSO.replace("'roles'", "'boundClaims':{'org':['acme']},'clientId':'spike','roles'");
     nexus.respond(GET, 200, "{'issuers':[" + bound + "]}");
 

@@ -32,7 +32,7 @@ class BackupCommandsTest {
   Path directory;
 
   @Test
-  void saveWarnsAboutUnexportedShardsAndRestoreAboutRevocations() throws Exception {
+  void saveWarnsOfUnexportedRecoveryShardsAndRestoreWarnsOfLostRevocations() throws Exception {
     nexus.respond(Routes.BACKUP_SAVE, backup()).respond(Routes.BACKUP_RESTORE, 200, "{}");
     Shell shell = nexus.shell();
     shell.directory = directory;

@@ -56,7 +56,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void filesAndPipesPassThroughUnchanged() throws IOException {
+  void encryptAndDecryptTransferFileAndPipeBytesUnmodified() throws IOException {
     nexus.respond(ENCRYPT, 200, "a blob").respond(DECRYPT, 200, "a text\n");
     shell.input = "plain\n".getBytes(UTF_8);
     assertDone(shell.run("cipher encrypt"), "a blob");
@@ -97,7 +97,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void jsonModeFlagsSendJson() {
+  void inlinePlaintextOrCiphertextFlagsSendJsonRequest() {
     nexus.respond(ENCRYPT, 200, "{'version':1,'nonce':'YWJjZGVmZ2hpamts','ciphertext':'QUJD'}");
     assertDone(shell.run("cipher encrypt --plaintext c3Bpa2U= --algorithm AES"), "\u0001abcdefghijklABC");
     assertThat(nexus.requests.getLast()).isEqualTo(ENCRYPT + " {'plaintext':'c3Bpa2U=','algorithm':'AES'}");
@@ -129,7 +129,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void encryptEnforcesArgvPolicyAndSizeLimit() throws IOException {
+  void encryptRejectsOversizedInputAndForbiddenPlaintextArgument() throws IOException {
     shell.environment.put("SPIKE_NO_ARGV_SECRETS", "true");
     assertThat(shell.run("cipher encrypt --plaintext AA==").exitCode()).isEqualTo(ExitCode.USAGE);
     nexus.respond(ENCRYPT, 200, "a blob");
@@ -168,7 +168,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void importKeyAcceptsHexOrShards() throws IOException {
+  void keyImportAcceptsHexKeyOrRecoveryShards() throws IOException {
     nexus.respond(IMPORT, 200, "{'imported':true}");
     shell.input = (KEY + "\n").getBytes(UTF_8);
     assertDone(shell.run("operator import-cipher-key"), "The key is imported.\n");
@@ -184,7 +184,7 @@ class CipherCommandsTest {
   }
 
   @Test
-  void importKeyRejectsUnverifiedKey() {
+  void keyImportRejectsKeyNotVerifiedAgainstSampleCiphertext() {
     String foreign = "spike:2:df8b9fd394b8a613ec457090e18162f73ed434a50125f801a088871ab1c8330d";
     for (String text : new String[]{SHARD_1, SHARD_1 + foreign, KEY.replace('1', '2')}) {
       shell.input = text.getBytes(UTF_8);
@@ -199,7 +199,7 @@ class CipherCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "0102", "spike:1:00", "spike:0:" + KEY, SHARD_1 + SHARD_1, "zz" + KEY, KEY + "00"})
-  void importKeyRejectsMalformedInputWithoutEcho(String text) {
+  void keyImportRejectsMalformedInputWithoutPrintingIt(String text) {
     shell.input = text.getBytes(UTF_8);
     Result result = shell.run("operator import-cipher-key");
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -127,7 +127,7 @@ class ContextsTest {
   }
 
   @Test
-  void variablesOverrideCurrentContextButNotFlag() {
+  void environmentOverridesCurrentContextButNotContextFlag() {
     login(nexus, "");
     shell.environment.put("SPIKE_TOKEN", "from-env");
     assertThat(receiver("whoami").authorizations).last().isEqualTo("Bearer from-env");
@@ -140,7 +140,7 @@ class ContextsTest {
   }
 
   @Test
-  void devClusterOverridesOnlyCurrentContext() throws IOException {
+  void localDevClusterOverridesDefaultContextButNotExplicitOne() throws IOException {
     login(nexus, "");
     Path control = home.resolve("c.sock");
     Files.writeString(Files.createDirectory(home.resolve(".spike")).resolve("dev.json"), """
@@ -157,7 +157,7 @@ class ContextsTest {
   }
 
   @Test
-  void selectedContextOverridesInheritedVariables() throws CommandException {
+  void selectedContextOverridesInheritedEnvironmentVariables() throws CommandException {
     login(nexus, "");
     Context context = ConfigFile.read(shell.console()).require("default");
     shell.environment.putAll(Map.of("SPIKE_ADDR", other.address().toString(), "SPIKE_TOKEN", "inherited"));
@@ -253,7 +253,7 @@ class ContextsTest {
   }
 
   @Test
-  void damagedOrExposedFilesFailOnlyWhenNeeded() throws IOException {
+  void corruptOrWorldReadableConfigFilesFailOnlyCommandsUsingThem() throws IOException {
     login(nexus, "");
     Files.writeString(tokens, "{\"default\": t0k3n}");
     assertThat(shell.run("whoami").err()).contains("is damaged").doesNotContain("t0k3n");

@@ -67,7 +67,7 @@ class DotenvOutputIT {
 
   @Test
   @Tag("clients")
-  void nodeReadsEveryWrittenValueBack() throws Exception {
+  void nodeJsDotenvLibraryReadsEveryWrittenValueBack() throws Exception {
     Prerequisites.requireCommand("dotenv for node", "node", "-e", "require('dotenv')");
     assertReadBack("node", "-e",
         "console.log(JSON.stringify(require('dotenv').parse(require('fs').readFileSync('.env'))))");

@@ -138,7 +138,7 @@ class EnvFileTest {
       canary                | expected KEY=value
       my canary=v           | expected KEY=value
       """)
-  void ambiguousSyntaxIsRejectedWithoutEcho(String line, String reason) {
+  void ambiguousLineIsRejectedWithoutPrintingItsValue(String line, String reason) {
     assertThatThrownBy(() -> read("# first\n\n" + line + "\n")).isInstanceOf(CommandException.class)
         .hasMessage("-, line 3: " + reason + ".").hasMessageNotContaining("canary");
   }

@@ -30,7 +30,7 @@ class IgnoredInputTest {
   }
 
   @Test
-  void everyFlagKeepsBothValuesOrRejectsThem() throws CommandException {
+  void flagGivenTwiceKeepsBothValuesOrIsRejected() throws CommandException {
     for (Command command : all(CommandTree.whole()).toList()) {
       for (Flag flag : command.flags()) {
         if (flag.label() == null)
@@ -64,7 +64,7 @@ class IgnoredInputTest {
       operator import --from https://a --from-vault http://b | --from-vault cannot be used with --from
       --version status                                      | '--version' has no effect on 'spike status'
       """)
-  void ineffectiveInputFailsBeforeConnecting(String command, String message) {
+  void argumentThatWouldBeIgnoredIsRejectedBeforeConnecting(String command, String message) {
     Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -90,7 +90,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void existingVersionsAreComparedByValue() {
+  void versionAlreadyInTargetIsSentForComparisonAndCountedAsPresent() {
     stubTwoLiveVersionsAndOneDeleted();
     target.respond(importRequest("a/b", 1, "2026-01-01T00:00:00Z", false), 200, "{'imported':false}");
     assertThat(run(" -f json").out()).startsWith("{\n  \"dryRun\": false,\n  \"complete\": true,\n  \"versions\": {\n"
@@ -119,7 +119,7 @@ class ImportCommandTest {
 
   /** Upstream SPIKE with a database reports version number 0, and timestamps that vary between calls. */
   @Test
-  void missingVersionNumbersAndTimesAreProbed() {
+  void versionsOmittedFromSourceMetadataAreQueriedIndividually() {
     String one = metadata(3, 2, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));
     source.respond(LIST, 200, "{'keys':['a']}").respond(METADATA, 200, one)
         .respond(METADATA + versionRequest("a", 1), 404, NOT_FOUND)
@@ -136,7 +136,7 @@ class ImportCommandTest {
   }
 
   @Test
-  void unknownVersionTimesFallBackToSecretTime() {
+  void versionWithoutTimestampGetsSecretCreationTime() {
     String one = metadata(2, 1, 10, version(0, "2026-01-03T00:00:00.3Z", "null"));
     source.respond(LIST, 200, "{'keys':['a']}").respond(METADATA, 200, one)
         .respond(GET + versionRequest("a", 1), 200, "{'data':{'v':'1'}}")

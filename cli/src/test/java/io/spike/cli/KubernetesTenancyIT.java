@@ -36,7 +36,7 @@ class KubernetesTenancyIT {
 
   /** One test, because each step builds on the cluster's state. */
   @Test
-  void manifestsIsolateTenantsAndCheckFindsEachFault() throws Exception {
+  void generatedManifestsIsolateTenantsAndCheckDetectsEachMisconfiguration() throws Exception {
     Prerequisites.requireCommand("kubectl", "kubectl", "apply", "--help");
     shell.environment.put("HOME", directory.toString());
     shell.environment.put("SPIKE_HTTP_CLIENT_TIMEOUT", "2m");

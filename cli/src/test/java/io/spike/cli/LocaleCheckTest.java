@@ -36,7 +36,7 @@ class LocaleCheckTest {
   }
 
   @Test
-  void undecodableVariableIsNamed() throws Exception {
+  void errorNamesEnvironmentVariableThatLocaleCannotDecode() throws Exception {
     assertThat(runAndCapture(Map.of("LC_ALL", "C"), "plain", "SPIKE_ADDR=https://sp\\303\\274ke"))
         .isEqualTo("Error: the variable SPIKE_ADDR" + NO_LOCALE);
   }

@@ -47,7 +47,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void recoverWritesOwnerOnlyFilePerShard() throws IOException {
+  void recoverCommandWritesEachRecoveryShardToOwnerOnlyFile() throws IOException {
     nexus.respond(RECOVER, 200, "{'shards':{'1':" + numbers(1) + ",'2':" + numbers(171) + "}}");
     Result result = shell.run("operator recover --dir shards");
     assertThat(result.err()).isEmpty();
@@ -105,7 +105,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void restoreRejectsBadShardWithoutEcho() {
+  void restoreRejectsInvalidRecoveryShardWithoutPrintingIt() {
     shell.input = "spike:2:secret".getBytes(UTF_8);
     Result malformed = shell.run("operator restore");
     assertThat(malformed.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -123,7 +123,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void rotateRootReportsEpochAndStatus() {
+  void rootKeyRotationPrintsNewEpochAndProgress() {
     nexus.respond(ROTATE, 200, "{'epoch':2,'rotation':'waits for something'}").respond(Routes.CLUSTER, 200,
         "{'rootKey':{'epoch':1,'recovery':1}}");
     Result rotated = shell.run("operator rotate root");
@@ -144,7 +144,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void rotateTenantReportsNewEpoch() {
+  void tenantKeyRotationPrintsNewEpoch() {
     nexus.respond(ROTATE, 200, "{'epoch':2,'rotation':'something goes on'}");
     assertThat(shell.run("operator rotate tenant acme").out())
         .isEqualTo("The key of epoch 2 of acme is current: something goes on.\n");
@@ -156,7 +156,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void rotateCipherReportsNewEpoch() {
+  void cipherKeyRotationPrintsNewEpoch() {
     nexus.respond(ROTATE, 200, "{'epoch':2}");
     assertThat(shell.run("operator rotate cipher acme").out())
         .isEqualTo("The cipher key of epoch 2 of acme is current.\n");
@@ -190,7 +190,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void promoteSucceedsOnlyForVoter() {
+  void promoteCommandSucceedsOnlyIfMemberIsAlreadyVoter() {
     nexus.respond("/v1/cluster/members", 200, "{'members':[" + member("nexus-1", "voter", "") + ","
         + member("nexus-2", "joining", "it has 3 of 7 entries") + "," + member("nexus-3", "asking", "let it join")
         + "]}");
@@ -210,14 +210,14 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void membersRemovePrintsWarning() {
+  void memberRemovalPrintsServerWarning() {
     nexus.respond("/v1/cluster/members?action=remove", 200, "{'members':[],'warning':'records may be lost'}");
 
     assertThat(shell.run("operator members remove nexus-2").err()).isEqualTo("spike: records may be lost\n");
   }
 
   @Test
-  void rotateRootPromptsBeforeDiscardingOnlyShards() {
+  void rootKeyRotationPromptsBeforeDiscardingLastRecoveryShards() {
     nexus.respond(ROTATE, 200, "{'epoch':2}").respond(Routes.CLUSTER, 200, "{'rootKey':{'epoch':1,'recovery':0}}");
     shell.terminal = true;
     shell.input = "n\n".getBytes(UTF_8);
@@ -232,7 +232,7 @@ class OperatorCommandsTest {
   }
 
   @Test
-  void sealOfTenantHeldKeyPrompts() {
+  void sealingTenantThatHoldsItsOwnKeyAsksForConfirmation() {
     String held = "{'tenants':[{'name':'acme','state':'%s','shards':5,'threshold':3}]}";
     nexus.respond("/v1/tenants?action=get", 200, held.formatted("active")).respond("/v1/tenants?action=seal", 200,
         held.formatted("sealed"));

@@ -50,7 +50,7 @@ class OperatorLogTest {
   }
 
   @Test
-  void reasonIsPrintedAtEndOfLine() {
+  void logEntryReasonIsPrintedAtEndOfLine() {
     String restored = ENTRY.replace("SecretWritten", "Unsealed").replace("keeps 10", "from recovery shards")
         .replace("'reason':''", "'reason':'shard 1 by a, shard 3 by b'");
     nexus.respond(LOG, 200, "{'entries':[" + restored + "],'next':8,'newest':7}");

@@ -112,7 +112,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void getPrintsUpstreamFormats() {
+  void getPrintsSameTextYamlAndJsonAsGoSpike() {
     nexus.respond(GET, 200, P1);
     assertDone(shell.run("policy get p1"),
         "POLICY DETAILS\n=============\n\nName: p1\nSPIFFE ID Pattern: ^spiffe://a/.*$\n"
@@ -363,7 +363,7 @@ class PolicyCommandsTest {
   }
 
   @Test
-  void createWarnsIfLintIsDenied() {
+  void createSucceedsWithWarningIfCallerMayNotLintPolicy() {
     nexus.respond(PUT, 200, "{}").respond(LINT, 401, "{'err':'access_unauthorized'}");
     Result result = shell
         .run("policy create --name p --spiffeid-pattern spiffe://a --path-pattern db --permissions read");

@@ -88,7 +88,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void proofVerifiesAndDetectsOmissions() throws Exception {
+  void queryProofVerifiesAndFailsIfAnyRecordIsRemoved() throws Exception {
     long accessEntry = log.recordAccesses();
     nexus.respond(QUERY, 200, page(record(accessEntry, 0), "n", 4, accessEntry))
         .respond(QUERY + " {'path':'db/creds','from':4,'after':'n','limit':100}", 200,
@@ -136,7 +136,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void pythonVerifierRequiresFile() throws Exception {
+  void pythonVerifierFailsWithoutProofFileArgument() throws Exception {
     for (List<String> flags : List.of(List.<String>of(), List.of("--removed"))) {
       List<String> command = new ArrayList<>(List.of("python3", "../examples/verify.py", log.key()));
       command.addAll(flags);
@@ -146,7 +146,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void expiredRecordsRequireRemovedFlag() throws Exception {
+  void proofWithRecordsDeletedByRetentionVerifiesOnlyWithOptInFlag() throws Exception {
     long accessEntry = log.recordAccesses();
     log.expire(accessEntry);
     Files.writeString(Path.of(file), log.span(accessEntry, accessEntry));
@@ -184,7 +184,7 @@ class ProvenQueryTest {
   }
 
   @Test
-  void proveRejectsOversizedRangeAndCounts() {
+  void proofRequestIsRejectedForOversizedRangeOrCountQuery() {
     nexus.respond(QUERY, 200, page("", "n", 7, 1007));
     assertThat(shell.run("audit", "query", "--prove", file)).isEqualTo(new Result(ExitCode.USAGE, "",
         "Error: the query covers 1001 log entries (7 to 1007), but a proof is limited to 1000; narrow it with --since"

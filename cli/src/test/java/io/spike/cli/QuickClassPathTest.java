@@ -30,7 +30,7 @@ class QuickClassPathTest {
   }
 
   @Test
-  void commandLoadsNoOtherCommands() throws Exception {
+  void runningOneCommandLoadsNoClassesOfOtherCommands() throws Exception {
     try (QuickLoader loader = new QuickLoader()) {
       Method forArguments = loader.loadClass("io.spike.cli.CommandTree").getDeclaredMethod("forArguments",
           String[].class);

@@ -83,7 +83,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void verifiersAcceptOnlyExactIndexResult() throws Exception {
+  void javaAndPythonVerifiersAcceptOnlyExactServerQueryResult() throws Exception {
     log.recordAccesses();
     log.addPolicyHistory();
     log.addTenantActivity();
@@ -134,7 +134,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void verifiersPrintEscapedLogin() throws Exception {
+  void javaAndPythonVerifiersEscapeLoginNameInOutput() throws Exception {
     log.addTenantActivity();
     long write = log.search(List.of(AuditQuery.EVERYTHING.withLogin(TestAuditLog.LOGIN)), directory.resolve("index"))
         .getFirst().stream().mapToLong(Found::sequence).min().orElseThrow();
@@ -152,7 +152,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void truncatedOrUnnamedSpanCannotProveEmptyResult() throws Exception {
+  void emptyResultIsNotProvenByTruncatedRangeOrWithoutTenantNames() throws Exception {
     String query = "--path 'tenants/pepsi/db/creds' --from 4 --to 6";
     AuditSpan span = span(4, 6);
     AuditSpan nameless = new AuditSpan(AuditSpan.FORMAT, span.logKey(), span.checkpoint(), 4, span.beside(),
@@ -167,7 +167,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void firstFormatFindingsAreRecomputed() throws Exception {
+  void proofInFormatVersion1IsVerifiedByRerunningQuery() throws Exception {
     long accessEntry = log.recordAccesses();
     AuditSpan span = span(1, accessEntry);
     String query = "--path 'db/creds' --outcome 'done' --from '1.1' --to '1.9999'";
@@ -187,7 +187,7 @@ class RecomputedFindingsTest {
   }
 
   @Test
-  void removedFlagAcceptsOnlyLoggedRemovals() throws Exception {
+  void missingRecordsAreAcceptedOnlyIfLogShowsTheirRemoval() throws Exception {
     long expired = log.recordAccesses();
     long kept = log.recordAccesses(3);
     expect(REJECTED, stripped(span(expired, expired), 0, true));

@@ -151,8 +151,8 @@ class SecretCommandsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("outputs")
-  void commandSendsOneRequestAndPrintsUpstreamFormat(String command, String target, String response, String out,
-      String body) {
+  void eachCommandSendsOneRequestAndPrintsGoSpikeOutputFormat(String command, String target, String response,
+      String out, String body) {
     nexus.respond(target, 200, response);
     Result result = shell.run(command);
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
@@ -188,7 +188,7 @@ class SecretCommandsTest {
       secret get a       | 401 | {'data':null,'err':'access_unauthorized'} | 3 | Unauthorized access.
       secret get a -v -1 | 404 | {'data':null,'err':'api_not_found'}    | 4 | Resource not found.
       """)
-  void getFailurePrintsUpstreamMessageAndExitCode(String command, int status, String response, int exitCode,
+  void failedGetPrintsGoSpikeMessageAndSetsExitCode(String command, int status, String response, int exitCode,
       String message) {
     nexus.respond(GET, status, response);
     Result result = shell.run(command);
@@ -251,7 +251,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void erasedValueIsReportedAsGone() {
+  void historicalReadOfErasedValueReportsNoLongerAvailable() {
     nexus.respond(GET, 410, "{'data':null,'err':'value_erased'}", "X-Spike-Message", "its value was erased since");
     assertThat(shell.run("secret get a --as-of 1.7")).isEqualTo(new Result(ExitCode.CONFLICT, "",
         "Error: The requested data is no longer available: 127.0.0.1:" + nexus.address().getPort()
@@ -490,7 +490,7 @@ class SecretCommandsTest {
   }
 
   @Test
-  void metadataGetFindsVersionBeyondNewestHundred() {
+  void metadataGetFindsVersionOlderThanNewest100() {
     String described = IntStream.rangeClosed(0, 99).mapToObj(i -> "{'version':" + (300 - i)
         + ",'state':'live','restorable':false,'createdTime':'2026-01-02T03:04:06Z','endedTime':null,'writtenBy':'','keys':[]}")
         .collect(Collectors.joining(","));

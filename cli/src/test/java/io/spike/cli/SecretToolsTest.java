@@ -146,7 +146,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void rerunSkipsIdenticalDestinations() {
+  void copyAndMoveSkipWritingAlreadyIdenticalDestination() {
     secret("b/x", 1, "{'n':1.10}", "{}");
 
     assertThat(shell.run("secret copy -r a/ b/").out())
@@ -165,7 +165,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void moveKeepsSourceIfDestinationChangedAfterPlanning() {
+  void moveKeepsSourceIfDestinationChangesConcurrently() {
     secret("b/x", 1, "{'n':1.10}", "{}");
     nexus.onRequest(request -> {
       if (request.startsWith(READ + " {'path':'b/x'"))
@@ -182,7 +182,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void copyKeepsWorkloadBindingAtomically() {
+  void copyWritesValueAndWorkloadRestrictionInOneRequest() {
     bind("a/x", 3);
     nexus.respond(Routes.SECRETS_TYPED_WRITE, 200, "{}");
 
@@ -193,7 +193,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void copyFailsIfSourceIsBoundAfterPlanning() {
+  void copyFailsIfSourceIsConcurrentlyRestrictedToWorkload() {
     nexus.onRequest(request -> {
       if (request.startsWith(READ + " {'path':'a/x'"))
         bind("a/x", 3);
@@ -204,7 +204,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void attributeUpdateMergesAgainAfterConflict() {
+  void labelUpdateIsMergedAndRetriedAfterWriteConflict() {
     nexus.respond(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}").onRequest(request -> {
       if (request.startsWith(Routes.SECRETS_TYPED_WRITE))
         bind("b", 1);
@@ -217,7 +217,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void overwriteNeverChangesDestinationBinding() {
+  void overwritingCopyNeverChangesWorkloadRestrictionOfDestination() {
     secret("b", 7, "{'k':'other'}", "{}");
     bind("b", 7);
     assertThat(shell.run("secret copy a/x b --overwrite").err()).contains("b is bound to spiffe://a/b",
@@ -232,7 +232,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void putLosingCreateRaceStillRequiresCas() {
+  void putFailsIfConcurrentlyCreatedSecretRequiresCheckAndSet() {
     nexus.respond(Routes.SECRETS_DETAILS, 404, NOT_FOUND)
         .respond(Routes.SECRETS_TYPED_WRITE, 409, "{'err':'entity_exists'}")
         .onRequest(request -> {
@@ -247,7 +247,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void exportUsesGivenAsOfForAllReads() {
+  void exportSendsGivenPointInTimeWithEveryRead() {
     nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}", "X-Spike-Position", "1.99");
 
     for (String moment : List.of("1.5",
@@ -259,7 +259,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void pruneOfEmptyClusterPrintsNotice() {
+  void applyWithPruneReportsWhenNothingExistsToPrune() {
     nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[],'next':''}");
     shell.input = "{'tenants':{'acme':{'clusters':{'prod':{}}}}}".replace('\'', '"').getBytes(UTF_8);
 
@@ -268,7 +268,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void pruneWithNamespaceExportListsOnlyThatNamespace() {
+  void applyWithPruneOfSingleNamespaceExportScansOnlyThatNamespace() {
     String folder = "tenants/acme/clusters/prod/namespaces/web/";
     nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}")
         .respond(Routes.SECRETS_TYPED_READ, 200, "{'secret':{'version':1,'attributes':{},"
@@ -287,7 +287,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void pruneOfUnlistedNamespaceWarnsAndPrompts(@TempDir Path directory) throws IOException {
+  void applyWarnsAndPromptsBeforePruningNamespaceAbsentFromFile(@TempDir Path directory) throws IOException {
     String folder = "tenants/acme/clusters/prod/namespaces/pay/";
     nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'" + folder + "secrets/db'}],'next':''}");
     secret(folder + "secrets/db", 1, "{}", "{}");
@@ -305,7 +305,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void putWithAttributesWarnsIfExpired() {
+  void putWithLabelWarnsIfSecretIsAlreadyExpired() {
     nexus.respond(Routes.SECRETS_DETAILS, 404, NOT_FOUND).respond(Routes.SECRETS_TYPED_WRITE, 200,
         "{'secret':{'version':2,'attributes':{'expirationDate':'2001-01-01T00:00:00Z'}}}");
 
@@ -324,7 +324,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void moveToParentRejectsOverlapWithSource() {
+  void recursiveMoveIsRejectedIfDestinationPathFallsInsideSource() {
     nexus.respond(Routes.SECRETS_NAMES, 200, "{'names':[{'path':'a/b/b/x'}],'next':''}");
 
     assertThat(shell.run("secret move -r a/b a").err()).contains("a/b/b/x would become a/b/x");
@@ -346,7 +346,7 @@ class SecretToolsTest {
   }
 
   @Test
-  void recursiveDeleteIncludesLiveVersionsBehindExpiredOne() {
+  void recursiveDeleteIncludesExpiredSecretWithOlderLiveVersions() {
     nexus.respond(Routes.SECRETS_NAMES, 200,
         "{'names':[{'path':'a/expired','deleted':true},{'path':'a/gone','deleted':true}],'next':''}")
         .respond(Routes.SECRETS_DETAILS, 200, "{'versions':[{'version':1,'state':'live'}]}")

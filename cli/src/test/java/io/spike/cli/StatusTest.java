@@ -47,7 +47,7 @@ class StatusTest {
   }
 
   @Test
-  void jsonIsIndentedResponse() {
+  void jsonOutputIsPrettyPrintedServerResponse() {
     Result result = status(" -f json", HEALTHY);
     assertThat(result.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(result.out().replaceAll("\n *", "").replace("\": ", "\":").strip())

@@ -19,7 +19,7 @@ class TenantAdviceTest {
   }
 
   @Test
-  void dedicatedEntriesMatchUpstreamGuide() {
+  void spireEntriesForDedicatedClusterMatchGoSpikeGuide() {
     assertThat(shell.run("tenant spire-entries pepsi").out()).contains("""
         spire-server entry create \\
           -spiffeID spiffe://example.org/tenant/pepsi/spike/nexus \\
@@ -37,7 +37,7 @@ class TenantAdviceTest {
 
   /** Without the recover role, nobody could export the recovery shards. */
   @Test
-  void dedicatedEntriesGiveEachPilotRoleItsOwnAccount() {
+  void spireEntriesGiveEachAdminRoleItsOwnServiceAccount() {
     assertThat(shell.run("tenant spire-entries pepsi --as yaml").out()).containsSubsequence(
         "/tenant/pepsi/spike/pilot/role/superuser\"", "k8s:sa:spike-pilot\"",
         "/tenant/pepsi/spike/pilot/role/recover\"", "k8s:sa:spike-recover\"",
@@ -45,7 +45,7 @@ class TenantAdviceTest {
   }
 
   @Test
-  void sharedEntriesCoverPilotAuditorAndWorkloads() {
+  void spireEntriesForSharedClusterCoverAdminAuditorAndWorkloads() {
     assertThat(shell.run("tenant spire-entries pepsi --shared --as yaml").out()).contains("""
         apiVersion: spire.spiffe.io/v1alpha1
         kind: ClusterSPIFFEID
@@ -71,12 +71,12 @@ class TenantAdviceTest {
       "--isolation yes --external no, 'Use one deployment with a scoped pilot per tenant'",
       "--isolation no --operator yes, 'Use one deployment and isolate tenants with policies'",
       "--isolation no --operator no, 'Use one deployment with a scoped pilot per tenant'"})
-  void adviceFollowsDecisionTree(String flags, String advice) {
+  void recommendedTenancyModelDependsOnRequirementFlags(String flags, String advice) {
     assertThat(shell.run("tenant advise " + flags).out()).startsWith(advice);
   }
 
   @Test
-  void adviseWithoutTerminalNamesMissingFlag() {
+  void nonInteractiveAdviseCommandNamesMissingFlag() {
     assertThat(shell.run("tenant advise --isolation yes").err())
         .isEqualTo("Error: Are they external customers or competitors? Specify --external yes or --external no.\n");
     assertThat(shell.connections).hasValue(0);

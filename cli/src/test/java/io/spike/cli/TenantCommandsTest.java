@@ -90,7 +90,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void scopeLimitsAreUpdatedAndShownWithUsage() {
+  void quotasOfTenantSubfolderAreUpdatedAndShownWithUsage() {
     String parts = "{'parts':[{'part':'team-a','limits':{'secrets':10,'value-bytes':99},"
         + "'use':{'secrets':4,'versions':5,'bytes':640}}]}";
     nexus.respond("/v1/tenants/parts?action=update", 200, parts).respond("/v1/tenants/parts?action=list", 200, parts)
@@ -123,7 +123,7 @@ class TenantCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"enterprise", "kubernetes-as-a-service", "software-as-a-service"})
-  void builtInTemplateSetsClassLimitsAndPolicies(String template) {
+  void createFromBuiltInTemplateSetsTenantClassQuotasAndPolicies(String template) {
     nexus.respond("/v1/tenants", 200, ACME);
     assertThat(shell.run("tenant create acme --template " + template + " --limit secrets=7 --label a=b").err())
         .isEmpty();
@@ -189,7 +189,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void tenancyCheckFailsOnlyForOpenIssuers() {
+  void tenancyCheckFailsForIssuerAdmittingOutsidersAndOtherwiseWarns() {
     String list = Routes.ISSUERS + "?action=list";
     String warning = "{'issuers':[],'warnings':[{'issuer':'sso','rule':'%s','text':'x'}]}";
     nexus.respond("/v1/acl/lint", 200, "{'findings':[],'unchecked':0}")
@@ -253,7 +253,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void holdKeyPrintsShardsOnlyToStdout() {
+  void switchToTenantHeldKeyPrintsShardsOnlyToStdout() {
     nexus.respond("/v1/tenants/key", 200, ACME);
     Result held = shell.run("tenant hold-key acme --shards 3 --threshold 2");
     assertThat(held.exitCode()).isEqualTo(ExitCode.OK);
@@ -265,7 +265,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void holdKeyWithUnknownOutcomeAdvisesKeepingBothSets() {
+  void timedOutSwitchToTenantHeldKeyAdvisesKeepingOldAndNewShards() {
     nexus.respond("/v1/tenants/key", 504, "{}");
     Result unknown = shell.run("tenant hold-key acme --shards 3 --threshold 2 --timeout 200ms");
     assertThat(unknown.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -281,7 +281,7 @@ class TenantCommandsTest {
   }
 
   @Test
-  void unsealOfTenantHeldKeyReadsShard() {
+  void unsealingTenantThatHoldsItsOwnKeyReadsShardFromStdin() {
     String sealed = ACME.replace("'active'", "'sealed'").replace("'closedToOperator':false",
         "'closedToOperator':false,'shards':5,'threshold':3");
     nexus.respond("/v1/tenants?action=get", 200, sealed).respond("/v1/tenants/key?action=shard", 200,

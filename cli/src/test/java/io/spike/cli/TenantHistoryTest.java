@@ -84,7 +84,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void historyProvesWritesAndPoliciesWithoutValues() throws Exception {
+  void exportedHistoryProvesWritesAndPolicyChangesWithoutSecretValues() throws Exception {
     for (int max : List.of(1, MAX, 1000)) {
       write(log.history(max));
       assertThat(Files.readString(file)).doesNotContain("canary");
@@ -101,7 +101,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void missingEntryOrPageIsRejected() throws Exception {
+  void historyWithMissingEntryOrPageIsRejected() throws Exception {
     List<AuditHistory> pages = log.history(MAX);
     for (int page = 0; page < pages.size(); page++) {
       AuditHistory whole = pages.get(page);
@@ -115,7 +115,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void overflowingTenantNumberIsRejected() throws Exception {
+  void historyWithTenantIdBeyond32BitsIsRejected() throws Exception {
     for (long more : List.of(1L << 32, -1L << 32)) {
       assertRejected(log.history(MAX).stream()
           .map(page -> new AuditHistory(page.format(), page.logKey(), page.checkpoint(), page.tenant() + more,
@@ -125,7 +125,7 @@ class TenantHistoryTest {
   }
 
   @Test
-  void historyFromPipeIsUsageError() throws Exception {
+  void verifyingHistoryFromNamedPipeIsUsageError() throws Exception {
     write(log.history(MAX));
     Path pipe = directory.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();

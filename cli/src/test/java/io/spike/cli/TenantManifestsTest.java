@@ -19,7 +19,7 @@ class TenantManifestsTest {
   private final Shell shell = Shell.connectedTo(Shell.UNREACHABLE);
 
   @Test
-  void objectsDependOnNamespacesAndProfile() throws CommandException {
+  void generatedKubernetesObjectsDependOnNamespaceAndProfileFlags() throws CommandException {
     assertThat(kinds("tenant manifests acme --namespace a --namespace b,a")).filteredOn("Namespace"::equals).hasSize(2);
     assertThat(kinds("tenant manifests acme")).containsExactly("Namespace", "ResourceQuota", "LimitRange",
         "ResourceQuota", "ResourceQuota",

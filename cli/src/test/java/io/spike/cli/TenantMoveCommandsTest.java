@@ -87,7 +87,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void importWritesHistoryToSeparateFile() throws IOException {
+  void importWritesTenantAuditHistoryToSeparateFile() throws IOException {
     nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
         .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}")
         .respond("/v1/tenants/import", 200, IMPORTED.replace("'notCarried'", "'history':'e30=','notCarried'"));
@@ -103,7 +103,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void importSendsNothingIfHistoryIsUnwritable() {
+  void importSendsNothingIfHistoryOutputFileIsUnwritable() {
     nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n")
         .respond("/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5}");
     shell.run("tenant export acme --for key-of-b -o acme.tenant");
@@ -144,7 +144,7 @@ class TenantMoveCommandsTest {
   }
 
   @Test
-  void exportListsOmissionsAndShowsProgress() {
+  void exportListsSkippedItemsAndShowsProgress() {
     nexus.respond("/v1/tenants/import-key", 200, "key-of-b\n").respond("/v1/tenants/import", 200, IMPORTED).respond(
         "/v1/tenants/export", 200, "{'part':'AAEC','secrets':3,'versions':5,'notCarried':[{'what':'a','why':'b'}]}");
     String export = "tenant export acme --for key-of-b -o acme.tenant";

@@ -50,7 +50,7 @@ class TreeFileTest {
       'type':'raw','value':'','metadata':{'labels':{'a':'hunter2!'}} | .metadata.labels has an invalid value for 'a'
       'type':'raw','value':'','metadata':{'lastUpdated':5}  | .metadata.lastUpdated must be a string
       """)
-  void secretErrorNamesField(String fields, String message) {
+  void invalidSecretDefinitionErrorNamesFieldAndLine(String fields, String message) {
     assertThat(errors(withSecrets("'db':{" + fields + "}"))).contains("standard input, line 2: " + SECRET + message)
         .hasLineCount(2);
   }
@@ -73,7 +73,7 @@ class TreeFileTest {
       {'tenants':{'a':{'clusters':{'c':{'partial':'yes'}}}}} | c.partial must be true or false
       {'tenants':{'a':{'clusters':{'c':{'namespaces':{'':{}}}}}}} | namespaces[""] is not a valid name
       """)
-  void hierarchyErrorNamesField(String file, String message) {
+  void invalidFileStructureErrorNamesField(String file, String message) {
     assertThat(errors(file)).contains(message).hasLineCount(2);
   }
 

@@ -36,7 +36,7 @@ class WatchCommandTest {
   }
 
   @Test
-  void metadataAndExpiryEventsAreRequestedWithInclude() {
+  void includeFlagRequestsMetadataAndExpiryEvents() {
     nexus.respond("/v1/watch?include=metadata,expiry", 410, "{}").respond("/v1/watch?include=expiry", 410, "{}");
     shell.run("watch --include expiry,metadata");
     shell.run("watch --include expiry");

@@ -67,7 +67,7 @@ class WitnessTest {
   }
 
   @Test
-  void witnessSignsOnlyExtendingCheckpoints() {
+  void witnessCosignsOnlyCheckpointsThatExtendPreviousOne() {
     String first = log.checkpoints().getFirst();
     String newest = log.checkpoints().getLast();
     nexus.respond(CHECKPOINT, 200, first);
@@ -97,7 +97,7 @@ class WitnessTest {
   }
 
   @Test
-  void cosignedBundleVerifiesInJavaAndPython() throws Exception {
+  void cosignedProofVerifiesInJavaAndPython() throws Exception {
     nexus.respond("/v1/audit/prove", 200, log.json(4)).respond("/v1/audit/span", 200, log.span(2, 5));
     for (String command : new String[]{"audit prove 4", "audit prove 2 5"}) {
       Path bundle = file("bundle.json", signed(command).out());

@@ -109,7 +109,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void spikeAddrListOverridesUpstreamVariable() {
+  void addressListVariableOverridesGoSpikeApiUrlVariable() {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_NEXUS_API_URL", Shell.UNREACHABLE.toString());
     shell.environment.put("SPIKE_ADDR", Shell.UNREACHABLE + ", " + nexus.address());
@@ -125,7 +125,7 @@ class WorkloadConnectorTest {
   }
 
   @Test
-  void laterReadsPreferClientZone() throws Exception {
+  void readsPreferNodeInClientZoneOnceMembersAreDiscovered() throws Exception {
     shell.environment.put("SPIFFE_ENDPOINT_SOCKET", endpoint);
     shell.environment.put("SPIKE_ADDR", nexus.address().toString());
     try (FakeNexus near = FakeNexus.started().respond("/v1/secrets/names", 200, "{'names':[{'path':'b'}],'next':''}")) {

@@ -91,7 +91,7 @@ class ConnectionGateTest {
 
   /** Each holds its own connection for minutes, and would otherwise block all other callers. */
   @Test
-  void watchesAndUploadsReleasePermitOnceConnected() throws Exception {
+  void openWatchesAndUploadsDoNotCountAgainstLimitOnceConnected() throws Exception {
     int callers = 2 * HANDSHAKES;
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch uploads = new CountDownLatch(callers);
@@ -130,7 +130,7 @@ class ConnectionGateTest {
   }
 
   @Test
-  void callWithoutPermitFailsOverBeforeDeadline() throws Exception {
+  void callQueuedForSaturatedAddressFailsOverBeforeDeadline() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     CountDownLatch full = new CountDownLatch(HANDSHAKES);
     try (FakeNode busy = FakeNode.start(authority, _ -> {
@@ -180,7 +180,7 @@ class ConnectionGateTest {
   }
 
   @Test
-  void addressIsUnresponsiveOnlyWhileRequestIsPending() throws Exception {
+  void addressCountsAsUnresponsiveOnlyWhileRequestAwaitsResponse() throws Exception {
     ConnectionGate gate = new ConnectionGate(true);
     assertThat(gate.isUnresponsive(Duration.ZERO)).isFalse();
     gate.enter(0);

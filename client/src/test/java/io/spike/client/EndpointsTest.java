@@ -50,7 +50,7 @@ class EndpointsTest {
   }
 
   @Test
-  void unconfiguredLeaderIsTried() {
+  void leaderOutsideConfiguredAddressesIsTriedFirst() {
     endpoints.learnLeader("https://d:1/");
     assertThat(round()).containsExactly(URI.create("https://d:1"), A, B, C);
   }
@@ -84,7 +84,7 @@ class EndpointsTest {
 
   /** Many concurrent responses name the leader, even while it is failing. */
   @Test
-  void failedLeaderIsRelearnedUnderConcurrentHints() throws Exception {
+  void recoveredLeaderIsTriedFirstAgainDespiteConcurrentLeaderHints() throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     Thread other = Thread.ofPlatform().start(() -> {
       while (!over.get()) {
@@ -105,7 +105,7 @@ class EndpointsTest {
   }
 
   @Test
-  void recoveredAddressRegainsItsPosition() {
+  void recoveredAddressReturnsToConfiguredOrder() {
     endpoints.failed(A);
     endpoints.responded(A);
     assertThat(round()).containsExactly(A, B, C);

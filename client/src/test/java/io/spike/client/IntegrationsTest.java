@@ -56,7 +56,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void callsRetriesAndErrorsAreReportedWithoutSecretPaths() throws Exception {
+  void dropwizardMetricsCountCallsRetriesAndErrorsWithoutSecretPaths() throws Exception {
     MetricRegistry registry = new MetricRegistry();
     Queue<Reply> replies = new ConcurrentLinkedQueue<>(
         List.of(Reply.notReady(Reason.LAGGING), Reply.ok("{}"), Reply.error(404, "entity_not_found")));

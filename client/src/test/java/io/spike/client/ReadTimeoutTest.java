@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class ReadTimeoutTest {
 
   @Test
-  void expiredResponseFailsOnlyAfterSubscription() {
+  void timeoutIsSignaledOnlyAfterBodySubscriberIsSubscribed() {
     // The second timeout is processed after any work that the first has already started.
     StrictSubscriber first = new StrictSubscriber(() -> assertTimesOut(new StrictSubscriber(() -> {})));
     assertTimesOut(first);

@@ -124,7 +124,7 @@ class RotationIT {
 
   /** Simulates a process that has run out of file descriptors. */
   @Test
-  void existingConnectionsSurviveFailedReplacement() throws Exception {
+  void oldHttpClientStaysInUseIfRebuildAfterCertificateRotationFails() throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofHours(1));
     AtomicBoolean full = new AtomicBoolean();
     try (FakeNode node = FakeNode.start(authority, _ -> Reply.ok("{}"));

@@ -103,7 +103,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void callSendsDeclaredRouteAndBody() throws IOException {
+  void genericCallSendsRouteAndBodyOfGivenEndpoint() throws IOException {
     FakeNode node = node(Reply.ok("{\"members\":[{\"name\":\"nexus-4\"}]}"));
     SpikeClient client = client(node.address());
     byte[] chunk = {'a', 'b'};
@@ -190,7 +190,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @CsvSource({"value_erased, VALUE_ERASED", "position_lost, POSITION_LOST", "melted, GEN_GENERAL_FAILURE"})
-  void goneResponseKeepsCodeAndIsNotRetried(String code, ErrorCode expected) throws IOException {
+  void status410KeepsErrorCodeAndIsNotRetried(String code, ErrorCode expected) throws IOException {
     FakeNode node = node(Reply.error(410, code));
     SpikeException failure = failureOf(() -> client(node.address()).get("a"));
     assertThat(failure.kind()).isEqualTo(Kind.GONE);
@@ -323,7 +323,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void slowResponseCompletesPastDeadline() throws IOException {
+  void responseThatKeepsStreamingMayFinishAfterDeadline() throws IOException {
     FakeNode node = node(Reply.slow("{" + " ".repeat(25) + "}"));
     SvidSource source = keep(AUTHORITY.svidSource(PILOT));
     SpikeClient client = keep(SpikeClient.open(ClientSettings.of(List.of(node.address().toString()), source,
@@ -334,7 +334,7 @@ class SpikeClientTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void silentConnectionIsReplaced(int earlierResponses) throws IOException {
+  void unresponsiveConnectionIsReplacedByNewOne(int earlierResponses) throws IOException {
     Set<Integer> ports = ConcurrentHashMap.newKeySet();
     FakeNode node = keep(FakeNode.start(AUTHORITY, seen -> {
       ports.add(seen.port());
@@ -349,7 +349,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void untrustedResponseLeavesWriteOutcomeUnknown() throws IOException {
+  void writeOutcomeIsUnknownIfServerBecomesUntrustedBeforeResponding() throws IOException {
     DevSvidSource source = keep(AUTHORITY.svidSource(PILOT));
     FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> {
       source.replaceBundles(Map.of());
@@ -362,7 +362,7 @@ class SpikeClientTest {
 
   /** The calls' timeouts exceed the test's, so only closing can end them. */
   @Test
-  void closeAbortsInFlightCallsAcrossRotations() throws Exception {
+  void closeAbortsCallsStartedBeforeCertificateRotation() throws Exception {
     Semaphore received = new Semaphore(0);
     FakeNode node = keep(FakeNode.start(AUTHORITY, _ -> {
       received.release();
@@ -512,7 +512,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void lastLiveNodeTimeoutIsReportedAsLostQuorum() throws IOException {
+  void timeoutOnOnlyReachableNodeIsReportedAsLostQuorum() throws IOException {
     URI survivor = node(Reply.notReady(Reason.TIMEOUT)).address();
     URI[] addresses = {closedPort(), closedPort(), survivor};
     SpikeException failure = failureOf(
@@ -532,7 +532,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void oneShotClientRejectsNonNexusServerImmediately() throws IOException {
+  void clientWithFixedCertificateRejectsServerWithWrongSpiffeId() throws IOException {
     FakeNode impostor = keep(FakeNode.start(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/spike/keeper"),
         _ -> Reply.ok("{}")));
     try (SvidSource source = AUTHORITY.svidSource(PILOT);
@@ -559,7 +559,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void clientKeepsHighestPosition() throws IOException {
+  void clientRemembersHighestLogPositionSeenInResponses() throws IOException {
     // Keyed on the path, not the request count, because a busy machine may cause a retry.
     FakeNode node = keep(FakeNode.start(AUTHORITY, request -> Reply.ok("{}").with(Headers.POSITION,
         request.body().contains("\"first\"") ? "1.42" : "1.7")));
@@ -608,7 +608,7 @@ class SpikeClientTest {
   }
 
   @Test
-  void openWarnsIfAnyWorkloadIsAcceptedAsServer() {
+  void openWarnsIfServerIdentityCheckAcceptsWholeTrustDomain() {
     List<String> logged = new ArrayList<>();
     Logger logger = Logger.getLogger(SpikeClient.class.getName());
     logger.setFilter(record -> !logged.add(record.getMessage()));

@@ -69,7 +69,7 @@ class TokenClientTest {
   }
 
   @Test
-  void nonNexusServerReceivesNoRequest() throws IOException {
+  void serverWithWrongSpiffeIdOrCaReceivesNoRequest() throws IOException {
     FakeNode otherId = keep(FakeNode.tokenListener(AUTHORITY, SpiffeId.parse("spiffe://spike.ist/web"), _ -> OK));
     FakeNode otherCa = keep(
         FakeNode.tokenListener(DevAuthority.create("spike.ist", Duration.ofHours(1)), FakeNode.NEXUS, _ -> OK));
@@ -151,7 +151,7 @@ class TokenClientTest {
   }
 
   @Test
-  void revokedTokenIsReplacedOncePerCall() throws IOException {
+  void rejectedTokenTriggersAtMostOneNewLoginPerCall() throws IOException {
     FakeNode node = node(seen -> seen.target().equals(Routes.LOGIN)
         ? newToken()
         : seen.authorization().equals("Bearer token-2") ? OK : INVALID_TOKEN);

@@ -64,7 +64,7 @@ class WatchTest {
   }
 
   @Test
-  void resumesAfterLastCompleteChange() {
+  void truncatedStreamResumesAfterLastCompleteEvent() {
     // The second change is truncated, so another node sends it again.
     first.script(seen -> seen.target().endsWith("from=1.3")
         ? Reply.notReady(Reason.SEALED)
@@ -91,7 +91,7 @@ class WatchTest {
   }
 
   @Test
-  void resumesFromLastReportedExpiryTime() {
+  void reconnectResumesExpiryEventsFromLastReceivedTimestamp() {
     String expired = "{\"position\":\"1.3\",\"kind\":\"SecretExpired\",\"path\":\"a\",\"versions\":[3]}\n";
     String mark = "{\"position\":\"1.3\",\"time\":\"2026-01-02T03:04:05Z\"}\n";
     for (FakeNode node : List.of(first, second)) {
@@ -118,7 +118,7 @@ class WatchTest {
   }
 
   @Test
-  void revocationIsThrownAfterEarlierChanges() {
+  void accessRevocationThrowsAfterEarlierChangesAreDelivered() {
     first.script(_ -> Reply.ok(written(7) + "{\"position\":\"1.9\",\"err\":\"access_unauthorized\"}\n"));
     try (Watch watch = client.changes().watch("a")) {
       assertThat(Objects.requireNonNull(watch.next()).versions()).containsExactly(7L);
@@ -136,7 +136,7 @@ class WatchTest {
   }
 
   @Test
-  void peerPredicateExceptionIsPropagated() {
+  void exceptionFromServerIdentityCheckReachesCaller() {
     AtomicBoolean broken = new AtomicBoolean();
     first.script(_ -> {
       broken.set(true);

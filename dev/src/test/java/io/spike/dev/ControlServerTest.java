@@ -100,7 +100,7 @@ final class ControlServerTest {
   }
 
   @Test
-  void damagedDevFileErrorNamesField() throws Exception {
+  void invalidDevJsonErrorNamesMissingField() throws Exception {
     Path file = Files.writeString(directory.resolve(DevFile.NAME), "{\"pid\":1}");
     assertThatThrownBy(() -> DevFile.read(file)).hasMessageContaining(file + " is not a valid dev.json")
         .hasMessageContaining("'socket'");

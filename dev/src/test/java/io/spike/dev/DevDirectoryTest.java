@@ -39,7 +39,7 @@ final class DevDirectoryTest {
   }
 
   @Test
-  void freshDeletesPreviousCluster() throws Exception {
+  void freshOptionDeletesDataOfPreviousCluster() throws Exception {
     Path root = parent.resolve("used");
     try (DevDirectory directory = DevDirectory.open(root, false)) {
       Files.writeString(root.resolve(Layout.FILE), "");

@@ -61,7 +61,7 @@ final class DevRecoveryTest {
   }
 
   @Test
-  void refreshFollowsRotationAndKeepsUnreachableShard() throws Exception {
+  void refreshStoresRotatedShardsAndKeepsOldShardOfUnreachableKeeper() throws Exception {
     contribute(OLD, 1, 2, 3);
     assertThat(recovery.refresh()).isTrue();
     assertThat(lines()).containsExactly(line(1, OLD), line(2, OLD), line(3, OLD));
@@ -72,7 +72,7 @@ final class DevRecoveryTest {
   }
 
   @Test
-  void refreshBelowThresholdChangesNothing() throws Exception {
+  void refreshWithTooFewReachableShardsLeavesFileUnchanged() throws Exception {
     contribute(OLD, 1, 2, 3);
     recovery.refresh();
     contribute(NEW, 1);
@@ -83,7 +83,7 @@ final class DevRecoveryTest {
   }
 
   @Test
-  void refreshBeforeStopUpdatesOnlyExistingFile() throws Exception {
+  void refreshAtShutdownUpdatesButNeverCreatesFile() throws Exception {
     contribute(OLD, 1, 2, 3);
     recovery.refreshBeforeStop();
     assertThat(recovery.exists()).isFalse();

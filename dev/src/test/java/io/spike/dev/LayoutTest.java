@@ -63,7 +63,7 @@ final class LayoutTest {
   }
 
   @Test
-  void claimErrorNamesPortAndProcess() throws Exception {
+  void portInUseErrorNamesPortAndNode() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); Ports ports = new Ports()) {
       Layout layout = new Layout(java.util.UUID.randomUUID(), java.util.List.of(),
           java.util.List.of(new Layout.Keeper("keeper-1", taken.getLocalPort())));
@@ -73,7 +73,7 @@ final class LayoutTest {
   }
 
   @Test
-  void processClaimsOnlyItsOwnPorts() throws Exception {
+  void nodeStartIsUnaffectedByPortConflictOfAnotherNode() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); Ports ports = new Ports()) {
       Layout layout = new Layout(java.util.UUID.randomUUID(),
           java.util.List.of(new Layout.Nexus("nexus-1", 0, 0, taken.getLocalPort()),

@@ -28,7 +28,7 @@ class NodeVariablesTest {
   }
 
   @Test
-  void consoleVariableDefaultsToConsoleNode() {
+  void consoleSettingWithoutNodePrefixAppliesOnlyToNodeServingConsole() {
     String name = "SPIKE_NEXUS_CONSOLE_URL";
     NodeVariables variables = new NodeVariables(Map.of(name, "common", "nexus-3:" + name, "third"));
     assertThat(variables.of("nexus-1", true)).isEqualTo(Map.of(name, "common"));
@@ -62,7 +62,7 @@ class NodeVariablesTest {
   }
 
   @Test
-  void unknownNodeIsRejectedBeforeFreshDeletesData(@TempDir Path data) throws IOException {
+  void unknownNodeIsRejectedBeforeFreshOptionDeletesData(@TempDir Path data) throws IOException {
     Path layout = Files.writeString(data.resolve(Layout.FILE), "kept");
     DevCluster.Settings settings = new DevCluster.Settings(data, Layout.FIRST_PORT, 0, 0, 0, true, false,
         TrustRoot.parseList("--trust-root", "spike.ist", "spike.ist").getFirst(), Duration.ofHours(1), 512,

@@ -14,7 +14,7 @@ class ReadinessTest {
   private final Readiness readiness = new Readiness(() -> voters, () -> now);
 
   @Test
-  void waitsForMembersButNotRemovedNodes() {
+  void startupWaitsForClusterMembersButNotRemovedNodes() {
     List<String> notServing = List.of("nexus-1", "nexus-4");
     assertThat(readiness.pending(notServing)).isEqualTo(notServing);
     now += Readiness.MEMBERSHIP_INTERVAL.toNanos();

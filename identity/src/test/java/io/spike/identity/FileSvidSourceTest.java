@@ -222,7 +222,7 @@ class FileSvidSourceTest {
   }
 
   @Test
-  void filesOverrideSocketAndMustBeSetTogether() {
+  void certificateFileVariablesOverrideAgentSocketAndMustAllBeSet() {
     Map<String, String> environment = new HashMap<>(Map.of(SvidConfig.KEY_FILE, " "));
     assertThat(SvidConfig.isSet(environment)).isFalse();
     environment.put(WorkloadApi.ENDPOINT_VARIABLE, "unix:///agent.sock");

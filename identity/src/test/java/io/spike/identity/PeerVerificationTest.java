@@ -93,7 +93,7 @@ class PeerVerificationTest {
   }
 
   @Test
-  void extendedKeyUsageMustMatchDirection() throws Exception {
+  void extendedKeyUsageMustMatchClientOrServerRole() throws Exception {
     SvidSource clientOnly = source(Shape.of(ID).purposes(KeyPurposeId.id_kp_clientAuth));
     SvidSource serverOnly = source(Shape.of(ID).purposes(KeyPurposeId.id_kp_serverAuth));
     SvidSource unrestricted = source(Shape.of(ID).purposes());

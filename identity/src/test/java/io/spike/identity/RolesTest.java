@@ -35,7 +35,7 @@ class RolesTest {
       "spiffe://spike.ist/spike/pilot/role/restore, RESTORE",
       "spiffe://spike.ist/spike/pilot/role/auditor, AUDITOR",
       "spiffe://spike.ist/spike/workload/role/lite, LITE"})
-  void eachBuiltInIdHasExactlyOneRole(String id, Role role) {
+  void eachBuiltInSpiffeIdHasExactlyOneRole(String id, Role role) {
     for (Role other : Role.values()) {
       assertThat(DEFAULTS.has(SpiffeId.parse(id), other)).as(id + " as " + other).isEqualTo(other == role);
     }
@@ -54,12 +54,12 @@ class RolesTest {
   @ParameterizedTest
   @CsvSource({"/spike/pilot/scope/tenants/acme/pod-1, acme/pod-1", "/spike/pilot/scope/tenants, ''",
       "/spike/pilot/scope/tenants2/acme,", "/spike/pilot/role/superuser,"})
-  void scopeMatchesWholePathSegments(String path, @Nullable String below) {
+  void adminScopeInSpiffeIdIsMatchedByWholePathSegments(String path, @Nullable String below) {
     assertThat(DEFAULTS.belowScopes(SpiffeId.parse("spiffe://spike.ist" + path))).isEqualTo(Optional.ofNullable(below));
   }
 
   @Test
-  void idHasRolesOfAllMatchingTrustRoots() {
+  void spiffeIdMatchingSeveralRolePrefixesHasAllThoseRoles() {
     Roles roles = Roles.from(Map.of("SPIKE_TRUST_ROOT_KEEPER", "spike.ist/spike/nexus"));
     assertThat(roles.of(SpiffeId.parse("spiffe://spike.ist/spike/nexus/spike/keeper"))).containsExactly(Role.NEXUS,
         Role.KEEPER);
@@ -67,7 +67,7 @@ class RolesTest {
   }
 
   @Test
-  void rolePredicatesAcceptTheirIds() {
+  void eachRoleCheckAcceptsDefaultSpiffeIdOfThatRole() {
     assertThat(DEFAULTS.isNexus(DEFAULTS.ids(Role.NEXUS).getFirst())).isTrue();
     assertThat(DEFAULTS.isKeeper(DEFAULTS.ids(Role.KEEPER).getFirst())).isTrue();
     assertThat(DEFAULTS.isBootstrap(DEFAULTS.ids(Role.BOOTSTRAP).getFirst())).isTrue();
@@ -81,7 +81,7 @@ class RolesTest {
   @ValueSource(strings = {"example.org/tenant/pepsi", "tenant/pepsi", "/tenant/pepsi",
       "spiffe://example.org/tenant/pepsi",
       " tenant/pepsi ", "tenant//pepsi/", "example.org//tenant/pepsi/", "other.org,tenant/pepsi"})
-  void equivalentTenantRootsMatchSameId(String spelling) {
+  void equivalentSpellingsOfTenantTrustRootMatchSameSpiffeId(String spelling) {
     assertThat(isNexus(spelling, "spiffe://example.org/tenant/pepsi/spike/nexus")).isTrue();
     assertThat(isNexus(spelling, "spiffe://tenant/pepsi/spike/nexus")).isFalse();
     assertThat(isNexus(spelling, "spiffe://example.org/spike/nexus")).isFalse();
@@ -96,14 +96,14 @@ class RolesTest {
   }
 
   @Test
-  void anyListedRootMatches() {
+  void spiffeIdUnderAnyListedTrustRootGetsRole() {
     assertThat(isNexus("a.org, b.org", "spiffe://a.org/spike/nexus")).isTrue();
     assertThat(isNexus("a.org, b.org", "spiffe://b.org/spike/nexus")).isTrue();
     assertThat(isNexus("a.org, b.org", "spiffe://c.org/spike/nexus")).isFalse();
   }
 
   @Test
-  void rolesDoNotInheritGeneralTrustRoot() {
+  void globalTrustRootVariableDoesNotChangePerRoleTrustRoots() {
     Roles roles = Roles.from(Map.of("SPIKE_TRUST_ROOT", "example.org"));
     assertThat(roles.trustDomain()).isEqualTo("example.org");
     assertThat(roles.ids(Role.NEXUS)).isEqualTo(List.of(SpiffeId.parse("spiffe://spike.ist/spike/nexus")));

@@ -34,7 +34,7 @@ class SpiffeIdTest {
   }
 
   @Test
-  void isAtOrBelowMatchesWholeSegments() {
+  void pathPrefixCheckMatchesOnlyWholeSegments() {
     SpiffeId base = SpiffeId.parse("spiffe://a/b/c");
     assertThat(SpiffeId.parse("spiffe://a/b/c").isAtOrBelow(base)).isTrue();
     assertThat(SpiffeId.parse("spiffe://a/b/c/d").isAtOrBelow(base)).isTrue();

@@ -39,7 +39,7 @@ class TornPairTest {
   }
 
   @Test
-  void oldAliasResolvesAfterRotation() {
+  void aliasChosenBeforeRotationStillReturnsMatchingKeyAndCertificate() {
     DevAuthority authority = DevAuthority.create("spike.ist", Duration.ofMinutes(10));
     try (DevSvidSource source = authority.svidSource(ID)) {
       SvidKeyManager keys = new SvidKeyManager(source);

@@ -38,7 +38,7 @@ class VerifiedPeerCacheTest {
   }
 
   @Test
-  void cacheIsPerDirection() throws Exception {
+  void certificateCachedAsClientIsVerifiedAgainAsServer() throws Exception {
     X509Certificate leaf = OURS.sign(Shape.of(ID).purposes(KeyPurposeId.id_kp_clientAuth));
     assertThat(verify(OWN, leaf).id()).isEqualTo(SpiffeId.parse(ID));
     assertThatThrownBy(() -> peers.verify(OWN, new X509Certificate[]{leaf}, Direction.PEER_IS_SERVER))

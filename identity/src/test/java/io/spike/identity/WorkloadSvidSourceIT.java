@@ -154,7 +154,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void withdrawnIdentityIsUnusableUntilRegranted() throws Exception {
+  void identityRevokedByAgentIsUnusableUntilReissued() throws Exception {
     Registrations registrations = Registrations.everyone(NEXUS);
     try (DevSocket _ = listen(registrations); WorkloadSvidSource source = open()) {
       X509Certificate[] peer = source.current().chain().toArray(new X509Certificate[0]);
@@ -180,7 +180,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void everyUpdateSelectsMatchingIdentity() throws Exception {
+  void updateWithoutRequiredSpiffeIdIsReportedAndWithdrawsIdentity() throws Exception {
     Registrations registrations = Registrations.everyone(PILOT, NEXUS);
     try (DevSocket listening = listen(registrations);
         WorkloadSvidSource source = WorkloadSvidSource.open(listening.endpoint(), TIMEOUT, NEXUS::equals)) {
@@ -243,7 +243,7 @@ class WorkloadSvidSourceIT {
   }
 
   @Test
-  void selectorExceptionIsReportedAndRecovers() throws Exception {
+  void exceptionInSpiffeIdFilterIsReportedAndSourceRecovers() throws Exception {
     AtomicBoolean broken = new AtomicBoolean();
     try (DevSocket listening = listen(Registrations.everyone(NEXUS));
         WorkloadSvidSource source = WorkloadSvidSource.open(listening.endpoint(), TIMEOUT, _ -> {

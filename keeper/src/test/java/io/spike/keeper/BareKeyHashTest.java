@@ -38,7 +38,7 @@ class BareKeyHashTest {
   private static final Caller CALLER = new Caller("spiffe://spike.ist/spike/nexus", "initialize", "127.0.0.1");
 
   @Test
-  void storedKeyHashAndOneShareRevealKey() {
+  void storedKeyHashPlusOneGoSpikeShareRevealsRootKey() {
     byte[] state = new byte[500];
     new SecureRandom().nextBytes(state);
     System.arraycopy(SpikeShareSet.sha256(ROOT), 0, state, 123, 32);
@@ -48,7 +48,7 @@ class BareKeyHashTest {
   }
 
   @Test
-  void storedStateAndOneShareDoNotRevealKey(@TempDir Path directory) throws IOException {
+  void persistedStatePlusOneShareDoesNotRevealRootKey(@TempDir Path directory) throws IOException {
     try (SecretBytes key = SecretBytes.copyOf(ROOT);
         ShareSet shareSet = Shamir.shareSet(key, 2, 3, new SecureRandom())) {
       List<Shard> shards = shareSet.shards(key);

@@ -64,7 +64,7 @@ class BootstrapTest {
   }
 
   @Test
-  void shardsOfUnfinishedRunRequireForce() throws Exception {
+  void shardsLeftByInterruptedBootstrapAreReplacedOnlyWithForce() throws Exception {
     nexus.setBehavior(FakeNexus.Behavior.NOT_READY);
     assertFails(Kind.UNREACHABLE, () -> runFor(Duration.ofMillis(500), false), "retry with --force");
     byte[] left = shard(1);
@@ -96,13 +96,13 @@ class BootstrapTest {
   }
 
   @Test
-  void forceCannotReplaceShardsFromNexus() throws Exception {
+  void forcedBootstrapCannotReplaceShardsDistributedByCluster() throws Exception {
     fixture.client(fixture.nexus(), KeeperFixture.addresses(keepers)).contribute(1, KeeperFixture.filled(3), false);
     assertFails(Kind.CONFLICT, () -> run(true), "Keeper 1", "cannot replace");
   }
 
   @Test
-  void failsIfNexusAdoptedAnotherKey() throws Exception {
+  void failsIfClusterWasInitializedWithDifferentRootKey() throws Exception {
     nexus.setBehavior(FakeNexus.Behavior.OTHER_KEY);
     assertFails(Kind.CONFLICT, () -> run(false), "a different root key");
   }
@@ -119,13 +119,13 @@ class BootstrapTest {
   }
 
   @Test
-  void wrongVerificationHashIsFatal() throws Exception {
+  void failsIfServerReturnsWrongVerificationHash() throws Exception {
     nexus.setBehavior(FakeNexus.Behavior.WRONG_HASH);
     assertFails(Kind.WRONG_HASH, () -> run(false), "wrong verification hash");
   }
 
   @Test
-  void unreachableNexusChangesNothing() throws Exception {
+  void unreachableServerFailsBootstrapBeforeShardsAreDistributed() throws Exception {
     var unreachable = KeeperFixture.unusedAddress();
     assertFails(Kind.UNREACHABLE,
         () -> bootstrap(own, KeeperFixture.addresses(keepers), List.of(unreachable), 3, Duration.ofMillis(300),
@@ -135,7 +135,7 @@ class BootstrapTest {
   }
 
   @Test
-  void oneReachableNexusIsEnough() throws Exception {
+  void succeedsWithOnlyOneReachableServerAddress() throws Exception {
     var some = List.of(KeeperFixture.unusedAddress(), nexus.address());
     assertThat(bootstrap(own, KeeperFixture.addresses(keepers), some, 3, KeeperFixture.TIMEOUT, false).run())
         .isEqualTo(Outcome.INITIALIZED);

@@ -54,7 +54,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void failedSaveIsRetriedOnNextContribution() throws Exception {
+  void failedSaveIsRetriedWhenShardIsSentAgain() throws Exception {
     Path failed = directory.resolve("failed");
     writeEncrypter("mkdir " + failed + " 2>/dev/null && exit 1\n" + WORKS);
     try (KeeperFixture fixture = new KeeperFixture(); SecretBytes given = KeeperFixture.filled(7)) {
@@ -68,7 +68,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void shardOfClosedEpochIsRemovedFromFile() throws Exception {
+  void shardOfRetiredRootKeyIsRemovedFromFile() throws Exception {
     try (KeeperFixture fixture = new KeeperFixture();
         SecretBytes old = KeeperFixture.filled(7);
         SecretBytes next = KeeperFixture.filled(8)) {
@@ -86,7 +86,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void forcedBootstrapReplacesRestoredBootstrapShard() throws Exception {
+  void bootstrapShardReloadedFromFileIsReplacedOnlyWithForce() throws Exception {
     try (HeldShards held = new HeldShards(); EncryptedShards encrypted = new EncryptedShards(encrypter, file, held)) {
       held.contribute(shard(7), Contributor.BOOTSTRAP, false, 0, 0);
       encrypted.save();
@@ -96,7 +96,7 @@ class EncryptedShardsTest {
   }
 
   @Test
-  void hangingEncrypterBlocksNeitherStartNorStop() throws Exception {
+  void hangingEncryptionCommandBlocksNeitherStartupNorShutdown() throws Exception {
     Files.writeString(file, "sealed");
     writeEncrypter("sleep 1000");
     try (HeldShards held = new HeldShards();

@@ -53,7 +53,7 @@ class KeeperClientTest {
   }
 
   @Test
-  void closeRemovesOnlyIdentityListener() {
+  void closeUnregistersItsCertificateRotationListener() {
     try (var source = fixture.authority.svidSource(SpiffeId.parse("spiffe://spike.ist/spike/nexus"))) {
       var client = new KeeperClient(source, fixture.roles, List.of(URI.create("https://127.0.0.1:1")));
       source.rotate();

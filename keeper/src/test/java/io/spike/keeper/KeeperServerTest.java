@@ -57,7 +57,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void nonNumericRootEpochIsRejected() throws Exception {
+  void nonNumericRootKeyEpochHeaderReturns400() throws Exception {
     KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1));
     for (var header : new String[]{"X-Spike-Root-Epoch", "X-Spike-Kept-Root-Epoch"}) {
       var response = nexus.send(HttpRequest.newBuilder(base.resolve(CONTRIBUTE)).header(header, "two")
@@ -103,7 +103,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void bootstrapCannotReadShard() throws Exception {
+  void bootstrapIdentityIsDeniedReadingShard() throws Exception {
     KeeperFixture.post(nexus, base, CONTRIBUTE, shard(1));
     var response = KeeperFixture.post(bootstrap, base, SHARD, "{}");
     assertThat(response.statusCode()).isEqualTo(401);
@@ -119,7 +119,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void idBelowRolePathHasThatRole() throws Exception {
+  void spiffeIdBelowServerIdPathIsAuthorizedAsServer() throws Exception {
     var replica = fixture.http(fixture.identity("/spike/nexus/nexus-1"));
     assertThat(KeeperFixture.post(replica, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
   }
@@ -135,7 +135,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void forcedBootstrapReplacesOnlyBootstrapShards() throws Exception {
+  void forcedBootstrapOverwritesOnlyShardsFromEarlierBootstrap() throws Exception {
     assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).isEqualTo(200);
     assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1)).statusCode()).as("same shard again")
         .isEqualTo(200);
@@ -156,7 +156,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void forceCannotReplaceShardConfirmedByNexus() throws Exception {
+  void forcedBootstrapCannotReplaceShardConfirmedByCluster() throws Exception {
     KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(1));
     KeeperFixture.post(nexus, base, CONTRIBUTE, shard(1));
     assertThat(KeeperFixture.post(bootstrap, base, CONTRIBUTE, shard(2), "X-Spike-Force", "true").statusCode())
@@ -164,7 +164,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void removedBundleRejectsPeerOnOpenConnection() throws Exception {
+  void trustBundleRemovalRejectsPeerOnOpenConnection() throws Exception {
     var source = fixture.authority.svidSource(io.spike.identity.SpiffeId.parse("spiffe://spike.ist/spike/keeper"));
     fixture.manage(source);
     var guarded = fixture
@@ -211,7 +211,7 @@ class KeeperServerTest {
   }
 
   @Test
-  void restoredOrOutdatedShardIsNotCurrent() {
+  void shardCountsAsCurrentOnlyOnceClusterConfirmsItsKeyEpoch() {
     byte[] shard = new byte[32];
     shard[0] = 1;
     try (var before = new HeldShards(); var restarted = new HeldShards()) {

@@ -18,7 +18,7 @@ class KeeperSettingsTest {
   private static final Map<String, String> MIN = Map.of("SPIFFE_ENDPOINT_SOCKET", "unix:///run/agent.sock");
 
   @Test
-  void defaultsMatchSpike() throws Exception {
+  void defaultsMatchGoSpike() throws Exception {
     var settings = KeeperSettings.parse(List.of(), MIN);
     assertThat(settings.listen().getPort()).isEqualTo(8443);
     assertThat(settings.listen().getAddress().isAnyLocalAddress()).isTrue();

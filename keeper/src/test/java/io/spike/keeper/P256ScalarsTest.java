@@ -32,7 +32,7 @@ class P256ScalarsTest {
   }
 
   @Test
-  void isBelowOrderHandlesBoundaries() {
+  void comparisonWithCurveOrderIsCorrectAtBoundaries() {
     assertThat(P256Scalars.isBelowOrder(limbs(N.subtract(BigInteger.ONE)))).isTrue();
     assertThat(P256Scalars.isBelowOrder(limbs(BigInteger.ZERO))).isTrue();
     assertThat(P256Scalars.isBelowOrder(limbs(N))).isFalse();

@@ -69,7 +69,7 @@ class ShamirTest {
 
   /** With SPIKE's derived coefficients, SHA-256(root key) and one share reveal the key. */
   @Test
-  void randomCoefficientsPreventKeyHashAttack() {
+  void randomCoefficientsPreventKeyRecoveryFromKeyHashAndOneShare() {
     byte[] rootKey = scalar(new Random(7));
     var hash = new BigInteger(1, SpikeShareSet.sha256(rootKey));
     try (var key = SecretBytes.copyOf(rootKey);

@@ -69,7 +69,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void shardIndexComesFromCommitmentNotKeeper() throws Exception {
+  void keyIsRecoveredWhenKeepersHoldEachOthersShards() throws Exception {
     contribute(1, shards.get(2));
     contribute(2, shards.get(0));
     try (var collector = collector(List.of(shareSet))) {
@@ -78,7 +78,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void triesAllCombinationsWithoutCommitments() throws Exception {
+  void triesAllShardCombinationsIfShardsCannotBeVerifiedIndividually() throws Exception {
     contribute(1, new Shard(1, KeeperFixture.filled(5)));
     contribute(2, shards.get(1));
     contribute(3, shards.get(2));
@@ -116,7 +116,7 @@ class ShardCollectorTest {
   }
 
   @Test
-  void recoversKeyOfEitherShareSetDuringRotation() throws Exception {
+  void recoversOldOrNewRootKeyDuringRotation() throws Exception {
     var nextKey = fixture.manage(Shamir.newKey(KeeperFixture.RANDOM));
     var nextShareSet = fixture.manage(Shamir.shareSet(nextKey, 2, 3, KeeperFixture.RANDOM));
     var nextShards = nextShareSet.shards(nextKey);

@@ -45,7 +45,7 @@ class ShardReconcilerTest {
 
   /** Follows the phases of a root key rotation. */
   @Test
-  void rotationKeepsOldShardsUntilEpochCloses() throws Exception {
+  void keyRotationKeepsOldShardsUntilOldKeyIsRetired() throws Exception {
     try (var first = newReconciler()) {
       assertThat(first.distribute()).isTrue();
     }
@@ -80,7 +80,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void singleSlotKeeperGetsOnlyNewShard() throws Exception {
+  void keeperLimitedToOneShardHoldsNewShardDuringRotation() throws Exception {
     var single = fixture.manage(new SingleSlotKeeper(fixture));
     var mixed = fixture.client(fixture.nexus(), List.of(single.address(), KeeperFixture.address(keepers.get(1)),
         KeeperFixture.address(keepers.get(2))));
@@ -102,7 +102,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void singleSlotKeeperKeepsShardWhileAnotherHasNone() throws Exception {
+  void keeperLimitedToOneShardIsNotOverwrittenWhileAnotherIsUnavailable() throws Exception {
     var slots = List.of(fixture.manage(new SingleSlotKeeper(fixture)), fixture.manage(new SingleSlotKeeper(fixture)),
         fixture.manage(new SingleSlotKeeper(fixture)));
     var single = fixture.client(fixture.nexus(), slots.stream().map(SingleSlotKeeper::address).toList());
@@ -132,7 +132,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void rotationIsRejectedIfSingleSlotKeepersRiskKey() throws Exception {
+  void rotationIsRejectedIfTooFewKeepersCanHoldBothShards() throws Exception {
     var single = fixture.manage(new SingleSlotKeeper(fixture));
     var mixed = fixture.client(fixture.nexus(),
         List.of(single.address(), KeeperFixture.address(keepers.get(1)), KeeperFixture.unusedAddress()));
@@ -175,7 +175,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void inspectUsesKeyOnlyToRepairShards() throws Exception {
+  void inspectionRecomputesShardsOnlyWhenKeeperNeedsRepair() throws Exception {
     try (var reconciler = newReconciler()) {
       assertThat(reconciler.distribute()).isTrue();
       assertThat(reconciler.inspect()).isTrue();
@@ -213,7 +213,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void onlyReportsWithoutKey() throws Exception {
+  void withoutRootKeyEmptyKeepersAreReportedButNotRepaired() throws Exception {
     try (var reconciler = new ShardReconciler(client, new ShardReconciler.Distribution(commitments, List::of), NEVER)) {
       assertThat(reconciler.inspect()).isFalse();
       assertThat(reconciler.distribute()).isFalse();
@@ -222,7 +222,7 @@ class ShardReconcilerTest {
   }
 
   @Test
-  void loopRepairsRestartedKeeper() throws Exception {
+  void backgroundLoopResendsShardToRestartedKeeper() throws Exception {
     try (var reconciler = newReconciler()) {
       assertThat(states(reconciler)).containsOnly(KeeperState.UNKNOWN);
       reconciler.start(Duration.ofMillis(50), Duration.ofMillis(50));

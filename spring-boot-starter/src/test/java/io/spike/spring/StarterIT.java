@@ -131,7 +131,7 @@ class StarterIT {
   }
 
   @Test
-  void environmentStyleKeysBindAndRefresh() {
+  void upperSnakeCaseSecretKeysBindToPropertiesAndRefresh() {
     put("shop/env", "{\"SPRING_DATASOURCE_PASSWORD\":\"one${x}\",\"MY_SHOP_POOL_SIZE\":3,\"MY_SHOP_HOSTS_0\":\"a\"}");
     try (ConfigurableApplicationContext context = run(PooledApplication.class, "spike:shop/env")) {
       Environment environment = context.getEnvironment();
@@ -148,7 +148,7 @@ class StarterIT {
   }
 
   @Test
-  void refreshUpdatesWrappedPoolAndReportsMissedPool() {
+  void passwordChangeUpdatesWrappedConnectionPoolOrLogsThatNoneMatched() {
     put("shop/pool", "{\"password\":\"one\"}");
     Logger logger = (Logger) LoggerFactory.getLogger(DataSourceRefresher.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -174,7 +174,7 @@ class StarterIT {
   }
 
   @Test
-  void secretOverridesImportedFilesAndEarlierSecrets(@TempDir Path directory) throws IOException {
+  void laterImportedSecretOverridesEarlierSecretsAndPropertyFiles(@TempDir Path directory) throws IOException {
     put("shop/first", "{\"a.b\":\"first\",\"C_D\":\"first\",\"E_F\":\"first\"}");
     put("shop/second", "{\"A_B\":\"second\",\"c.d\":\"second\"}");
     Path file = Files.writeString(directory.resolve("later.properties"), "e.f=file");
@@ -185,7 +185,7 @@ class StarterIT {
   }
 
   @Test
-  void valuesAreNeitherPlaceholdersNorImports() {
+  void secretValuesAreNotInterpretedAsPlaceholdersOrConfigImports() {
     put("shop/odd",
         "{\"a\":\"x${user.name}y\",\"b\":\"${\",\"c\":\"\\\\${x}\\\\\",\"spring.config.import\":\"spike:no\"}");
     try (ConfigurableApplicationContext context = run("spike:shop/odd", "--alias=${a}")) {
@@ -197,7 +197,7 @@ class StarterIT {
   }
 
   @Test
-  void sealedTenantKeepsLastValuesAndReportsDown() {
+  void applicationKeepsLastValuesAndReportsHealthDownWhileTenantIsSealed() {
     put("tenants/spring/db", "{\"password\":\"one\"}");
     try (ConfigurableApplicationContext context = run("spike:tenants/spring/db", "--spike.timeout=3s")) {
       assertThat(health(context).getStatus()).isEqualTo(Status.UP);
@@ -257,7 +257,7 @@ class StarterIT {
   }
 
   @Test
-  void secretsAndLaterFilesCannotChangeConnectionSettings(@TempDir Path directory) throws IOException {
+  void importedSecretsAndLaterConfigFilesCannotChangeConnectionSettings(@TempDir Path directory) throws IOException {
     put("shop/redirect", "{\"SPIKE\":{\"addr\":\"https://127.0.0.1:1\"}}");
     assertThatThrownBy(() -> run("spike:shop/redirect")).hasMessageContaining("would set spike.*");
     put("shop/redirect", "{\"[spike].timeout\":\"9s\"}");

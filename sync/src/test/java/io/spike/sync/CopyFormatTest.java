@@ -28,7 +28,7 @@ class CopyFormatTest {
   }
 
   @Test
-  void copiesOnlyAllowedMetadata() {
+  void copiesOnlyAllowlistedLabelsAndAnnotations() {
     Map<String, String> entries = Map.of("app", "a", "apple", "a", "app.kubernetes.io/name", "a", "owner", "helm");
     SecretInfo source = source(entries, entries);
     Target target = new Target("web", "db");
@@ -44,7 +44,7 @@ class CopyFormatTest {
   }
 
   @Test
-  void rejectsHelmReleaseRecord() {
+  void helmReleaseSecretTypeIsRejected() {
     assertThatThrownBy(() -> CopyFormat.type(source(Map.of(), Map.of("spike.ist/secret-type", "helm.sh/release.v1"))))
         .hasMessageContaining("helm.sh/release.v1 is not allowed");
   }
@@ -72,7 +72,7 @@ class CopyFormatTest {
   }
 
   @Test
-  void longLeaseNamesGiveValidDistinctOwnerLabels() {
+  void overlongLeaseNamesAreShortenedToValidDistinctOwnerLabels() {
     Map<String, String> labels = new CopyFormat("spike", "a".repeat(100), ALL).ownerLabels();
     assertThat(labels.values()).allMatch(KubernetesNames::isLabelValue);
     assertThat(labels).isNotEqualTo(new CopyFormat("spike", "a".repeat(101), ALL).ownerLabels());

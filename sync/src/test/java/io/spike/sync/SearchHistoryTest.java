@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class SearchHistoryTest {
 
   @Test
-  void reportsOnlySecretsWithChangedSources() {
+  void reportsOnlyKubernetesSecretsWhoseSourceSecretChanged() {
     String own = "tenants/acme/clusters/prod/namespaces/web/secrets/db";
     String global = "tenants/acme/clusters/prod/global_secrets/db";
     Target web = new Target("web", "db");

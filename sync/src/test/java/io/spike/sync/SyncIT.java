@@ -88,7 +88,7 @@ class SyncIT {
   }
 
   @Test
-  void copyFollowsSourceAndKeepsForeignMetadata() throws Exception {
+  void syncedSecretTracksSourceAndKeepsLabelsAddedByOthers() throws Exception {
     String path = path("acme", "web", "db");
     put(path, "{\"key\":\"hunter1\",\"port\":5432,\"blob\":\"AP8=\"}", attributes(
         Map.of("app", "shop", "old", "x", "spike.ist/owner", "other", "app.kubernetes.io/managed-by", "Helm"),
@@ -118,7 +118,7 @@ class SyncIT {
   }
 
   @Test
-  void namespaceSecretOverridesGlobalWithinTenant() throws Exception {
+  void namespaceSecretOverridesClusterWideSecretOfSameTenant() throws Exception {
     put(path("forbidden", "web", "shared"), "hunter-foreign");
     put(path("acme", "", "shared"), "hunter-global");
     awaitValue("web", "shared", "hunter-global");
@@ -135,7 +135,7 @@ class SyncIT {
   }
 
   @Test
-  void copyWithUnknownSourceIsKept() {
+  void syncedSecretIsKeptIfStoreHasNoRecordOfItsSource() {
     Secret own = create("web", "lost", "spike.spike-sync", path("acme", "web", "lost"));
     Secret global = create("web", "lost-global", "spike.spike-sync", path("acme", "", "lost-global"));
     put(path("acme", "", "lost"), "hunter-global");
@@ -150,7 +150,7 @@ class SyncIT {
   }
 
   @Test
-  void copyFromAnotherTenantIsNotOverwritten() {
+  void secretSyncedFromAnotherTenantIsNotOverwritten() {
     Secret previous = create("web", "rebound", "spike.spike-sync", path("previous", "web", "rebound"));
     put(path("acme", "web", "rebound"), "hunter1");
     awaitEvent("web", "rebound", "SourceNotBound", "no longer updated");
@@ -162,7 +162,7 @@ class SyncIT {
   }
 
   @Test
-  void deletedGlobalCopyIsRemovedDespiteInvalidOverride() {
+  void deletingClusterWideSourceRemovesSecretDespiteInvalidNamespaceOverride() {
     put(path("acme", "", "shadowed"), "hunter-global");
     awaitValue("web", "shadowed", "hunter-global");
     put(path("acme", "web", "shadowed"), json("hunter-own"), ofType("helm.sh/release.v1"));
@@ -175,7 +175,7 @@ class SyncIT {
   }
 
   @Test
-  void failedRestartNeitherBlocksNorRepeatsOthers() {
+  void failedWorkloadRestartNeitherBlocksNorRepeatsOtherRestarts() {
     List<String> secrets = List.of("short", "long".repeat(60));
     assertThat(secrets).map(Rollouts::annotation).allMatch(KubernetesNames::isLabelKey);
     List<HasMetadata> workloads = List.of(workload("unknown", "Deployment", "a", "short", true),
@@ -199,7 +199,7 @@ class SyncIT {
   }
 
   @Test
-  void namespaceCreatedLaterGetsCopies() throws Exception {
+  void namespaceCreatedLaterReceivesItsSecrets() throws Exception {
     put(path("acme", "late", "db"), "hunter1");
     awaitFailing("late", "KubernetesError");
     fixture.createNamespace("late");
@@ -208,7 +208,7 @@ class SyncIT {
   }
 
   @Test
-  void typeChangeRecreatesCopyUnlessInvalidOrForbidden() throws Exception {
+  void secretTypeChangeRecreatesSecretUnlessTypeIsInvalidOrForbidden() throws Exception {
     String path = path("acme", "web", "typed");
     put(path, "hunter1");
     String uid = awaitValue("web", "typed", "hunter1").getMetadata().getUid();
@@ -248,7 +248,7 @@ class SyncIT {
   }
 
   @Test
-  void copyExistsOnlyWhileSourceIsValid() {
+  void syncedSecretExistsOnlyDuringValidityPeriodOfSource() {
     String path = path("acme", "web", "timed");
     Instant start = Instant.now().plusSeconds(1);
     put(path, json("hunter1"), new SecretAttributes(SecretType.KUBERNETES, "", Map.of(), Map.of(), start, null));
@@ -261,7 +261,7 @@ class SyncIT {
   }
 
   @Test
-  void unavailableTenantsKeepCopiesWithoutStallingOthers() throws Exception {
+  void unavailableTenantKeepsSyncedSecretsAndDoesNotStallOthers() throws Exception {
     List<String> unavailable = TENANTS.subList(1, TENANTS.size());
     unavailable.forEach(tenant -> awaitValue(tenant, "initial", "hunter0"));
     fixture.spike.tenants().suspend("suspended");
@@ -311,7 +311,7 @@ class SyncIT {
 
   @Test
   @Order(LAST - 3)
-  void standbyTakesOverAndReadsOnlyChanges() throws Exception {
+  void standbyControllerTakesOverAndReadsOnlyChangedSecrets() throws Exception {
     for (String name : List.of("unchanged", "edited", "shrunk", "deleted")) {
       put(path("acme", "web", name), "hunter1");
       awaitSettled("web", name, "hunter1");
@@ -349,7 +349,7 @@ class SyncIT {
 
   @Test
   @Order(LAST - 2)
-  void leaderStandsByUntilLostLeaseExpires() {
+  void controllerThatLosesLeaseStopsSyncingUntilLeaseExpires() {
     Resource<?> lease = fixture.kubernetes.leases().inNamespace("spike").withName("spike-sync");
     PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
     lease.patch(merge, "{\"spec\":{\"holderIdentity\":\"other\",\"leaseDurationSeconds\":3600}}");
@@ -373,7 +373,7 @@ class SyncIT {
 
   @Test
   @Order(LAST)
-  void valuesAppearOnlyInSecretData() throws Exception {
+  void secretValuesNeverAppearInLogsMetricsEventsOrMetadata() throws Exception {
     String metadata = fixture.kubernetes.secrets().inAnyNamespace().list().getItems().stream().map(Secret::getMetadata)
         .toList().toString();
     assertThat(List.of(fixture.logs(), leader.get("/metrics"),

@@ -22,7 +22,7 @@ class SyncSettingsTest {
       "kubeconfig");
 
   @Test
-  void pathMapsOnlyWithinItsTenantAndCluster() throws Exception {
+  void secretPathMapsOnlyToNamespacesOfItsTenantAndCluster() throws Exception {
     Bindings bindings = SyncSettings.parse(List.of(), VALID).bindings();
     assertThat(bindings.targets("tenants/acme/clusters/prod/global_secrets/db"))
         .containsExactly(new Target("shop", "db"), new Target("web", "db"));

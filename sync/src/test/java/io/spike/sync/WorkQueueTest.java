@@ -30,7 +30,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void blockedGroupMergesRequestsWithoutDelayingOthers() throws Exception {
+  void blockedKeyGroupDeduplicatesQueuedKeysWithoutDelayingOtherGroups() throws Exception {
     Semaphore gate = new Semaphore(0);
     try (WorkQueue<String> queue = queue(LONG, key -> {
       gate.acquireUninterruptibly(key.startsWith("a") ? 1 : 0);
@@ -61,7 +61,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void recheckOrRequestEndsBackoff() {
+  void scheduledRecheckOrExplicitRetrySkipsBackoffDelay() {
     try (WorkQueue<String> queue = queue(LONG,
         _ -> new Result(true, started.size() == 1 ? Duration.ofMillis(-5) : null))) {
       queue.add("a");

@@ -9,7 +9,7 @@ import org.opentest4j.TestAbortedException;
 class PrerequisitesTest {
 
   @Test
-  void missingToolSkipsTestUnlessStrict() {
+  void missingExternalToolSkipsTestOrFailsItInStrictMode() {
     assertThatThrownBy(() -> Prerequisites.require(false, "vault", false)).isInstanceOf(TestAbortedException.class);
     assertThatThrownBy(() -> Prerequisites.require(false, "vault", true)).isInstanceOf(AssertionError.class)
         .hasMessageContaining("vault is not available");

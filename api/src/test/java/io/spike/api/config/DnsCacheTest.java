@@ -31,7 +31,7 @@ class DnsCacheTest {
   }
 
   @Test
-  void changedAddressResolvesBeforeDefaultCacheExpiry(@TempDir Path directory) throws Exception {
+  void changedDnsRecordIsSeenSoonerThanDefaultJvmCacheExpiry(@TempDir Path directory) throws Exception {
     Process lookup = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Djdk.net.hosts.file=" + directory.resolve("hosts"), "-cp", System.getProperty("java.class.path"),
         Lookup.class.getName()).redirectErrorStream(true).start();

@@ -13,7 +13,7 @@ class EndpointTest {
 
   @ParameterizedTest
   @EnumSource
-  void errorBodyMatchesDeclaredFormat(ErrorCode code) {
+  void errorBodyHasJsonShapeOfItsEndpoint(ErrorCode code) {
     String err = "\"err\":\"" + code.wire() + "\"}";
 
     assertThat(SecretEndpoints.PUT_SECRET.errorBody(code)).asString(UTF_8).isEqualTo("{" + err);

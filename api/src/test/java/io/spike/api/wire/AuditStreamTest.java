@@ -36,7 +36,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void requestIsWrittenAsOneUpstreamCompatibleLine() {
+  void requestIsLoggedAsOneJsonLineInGoSpikeFormat() {
     emit(true, READ);
 
     assertThat(writes).containsExactly("{\"time\":\"2026-11-22T01:02:03.5015Z\",\"audit\":{\"Component\":\"nexus-2\","
@@ -57,7 +57,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void resourceCanBeOmitted() {
+  void secretPathCanBeOmittedFromAuditLine() {
     emit(false, READ);
 
     assertThat(writes.getFirst()).contains("\"Resource\":\"\"", "\"TrailID\":\"r-1\"").doesNotContain("creds");
@@ -65,7 +65,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void blockedSinkDropsLinesAndReportsGap() throws Exception {
+  void blockedOutputDropsAuditLinesAndReportsDropCount() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch read = new CountDownLatch(1);
     AuditStream stream = new AuditStream(written -> {
@@ -114,7 +114,7 @@ class AuditStreamTest {
   }
 
   @Test
-  void standardErrorDropsMessagesInsteadOfBlocking() throws Exception {
+  void stalledStderrDropsLogMessagesInsteadOfBlocking() throws Exception {
     CountDownLatch started = new CountDownLatch(1);
     CountDownLatch read = new CountDownLatch(1);
     StandardError error = new StandardError(written -> {

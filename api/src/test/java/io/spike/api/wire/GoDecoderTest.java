@@ -123,7 +123,7 @@ class GoDecoderTest {
   }
 
   @Test
-  void nullElementIsZeroAndNullListIsEmpty() throws BadMessageException {
+  void nullListElementDecodesAsZeroAndNullListAsEmpty() throws BadMessageException {
     assertThat(SecretCodecs.VERSIONS_REQUEST.decode("{\"versions\":[1,null]}".getBytes(UTF_8)).versions())
         .isEqualTo(List.of(1L, 0L));
     assertThat(SecretCodecs.VERSIONS_REQUEST.decode("{\"versions\":null}".getBytes(UTF_8)).versions()).isEmpty();
@@ -139,7 +139,7 @@ class GoDecoderTest {
   }
 
   @Test
-  void shardArrayIsPaddedOrTruncated() throws BadMessageException {
+  void keyShardArrayIsPaddedOrTruncatedTo32Bytes() throws BadMessageException {
     byte[] filled = KeeperCodecs.CONTRIBUTE_REQUEST.decode("{\"shard\":[1,null,3]}".getBytes(UTF_8)).shard();
     assertThat(filled).hasSize(32).startsWith(1, 0, 3, 0);
     String longer = "{\"shard\":[" + "9,".repeat(32) + "300,\"x\"]}";

@@ -31,7 +31,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void onlyResponsesUseMisspelledPatternField() throws BadMessageException {
+  void onlyResponsesKeepGoSpikeMisspellingOfSpiffeIdField() throws BadMessageException {
     PutPolicyRequest put = new PutPolicyRequest("p", "^spiffe://a$", "^x$", List.of("read"), OptionalLong.empty());
     byte[] request = bytes("{'name':'p','spiffeidPattern':'^spiffe://a$','pathPattern':'^x$','permissions':['read']}");
     assertThat(PolicyCodecs.PUT_REQUEST.encode(put)).isEqualTo(request);
@@ -46,7 +46,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void errorResponseHasZeroValueBody() throws BadMessageException {
+  void errorResponseContainsAllFieldsWithGoZeroValues() throws BadMessageException {
     byte[] zero = bytes("{'id':'','name':'','spiffiedPattern':'','pathPattern':'','permissions':null,"
         + "'createdAt':'0001-01-01T00:00:00Z','updatedAt':'0001-01-01T00:00:00Z','err':'api_not_found'}");
     PolicyAnswer failed = new PolicyAnswer(null, ErrorCode.API_NOT_FOUND);
@@ -57,7 +57,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void decodesUpstreamPolicyList() throws BadMessageException {
+  void decodesPolicyListFromGoSpike() throws BadMessageException {
     assertThat(PolicyCodecs.LIST_ANSWER.decode(bytes("{'policies':[{'id':'','name':'p'}]}")).policies())
         .extracting(PolicyDetails::name, PolicyDetails::version)
         .containsExactly(org.assertj.core.groups.Tuple.tuple("p", 0L));
@@ -68,7 +68,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void idRequestSupportsOptionalCas() throws BadMessageException {
+  void requestByPolicyIdSupportsOptionalCheckAndSetVersion() throws BadMessageException {
     assertThat(PolicyCodecs.ID_REQUEST.decode(bytes("{'ID':'p','cas':3}")))
         .isEqualTo(new PolicyIdRequest("p", OptionalLong.of(3)));
     assertThat(PolicyCodecs.ID_REQUEST.decode(bytes("{'id':'p','cas':null}")).cas()).isEmpty();
@@ -79,7 +79,7 @@ class PolicyCodecsTest {
   }
 
   @Test
-  void idRequestOmitsUnsetVersion() throws BadMessageException {
+  void requestByPolicyIdOmitsUnsetVersionField() throws BadMessageException {
     PolicyIdRequest second = new PolicyIdRequest("p", OptionalLong.empty(), 2);
     assertThat(text(PolicyCodecs.ID_REQUEST.encode(second))).isEqualTo("{\"id\":\"p\",\"version\":2}");
     assertThat(PolicyCodecs.ID_REQUEST.decode(bytes("{'id':'p','version':2}"))).isEqualTo(second);

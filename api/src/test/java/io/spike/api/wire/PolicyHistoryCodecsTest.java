@@ -20,7 +20,7 @@ class PolicyHistoryCodecsTest {
   }
 
   @Test
-  void messagesRoundTripAndLastPageOmitsNext() throws BadMessageException {
+  void messagesRoundTripAndLastPageOmitsNextCursor() throws BadMessageException {
     assertMessage(PolicyHistoryCodecs.REQUEST, new PolicyHistoryRequest("p", 17), "{'name':'p','from':17}");
     PolicyHistoryAnswer.Change change = new PolicyHistoryAnswer.Change(2, true, new Position(1, 42),
         Instant.parse("2026-01-02T03:04:05.6Z"), "spiffe://a/b");

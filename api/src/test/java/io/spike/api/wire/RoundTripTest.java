@@ -45,7 +45,7 @@ class RoundTripTest {
   }
 
   @Test
-  void storedFormIsCanonical() throws BadMessageException {
+  void equivalentJsonValuesEncodeToIdenticalBytes() throws BadMessageException {
     byte[] spaced = "{ \"values\" : { \"b\" : \"\\u0041\" , \"a\" : \"\\/\" } }".getBytes(UTF_8);
     byte[] tight = "{\"values\":{\"a\":\"/\",\"b\":\"A\"}}".getBytes(UTF_8);
     assertThat(ValuesJson.encode(SecretCodecs.PUT_REQUEST.decode(spaced).values()))

@@ -32,7 +32,7 @@ class TypedJsonTest {
   }
 
   @Test
-  void encodeRejectsAnythingButSingleObject() {
+  void encodeRejectsDataThatIsNotOneJsonObject() {
     for (String data : List.of("", "[]", "null", "{", "{},\"patch\":true")) {
       assertThatThrownBy(() -> CODEC.encode(request(data))).isInstanceOf(IllegalArgumentException.class);
     }

@@ -18,7 +18,7 @@ class ValueScalarsTest {
   }
 
   @Test
-  void findsNestedScalarsUnderTopLevelKey() {
+  void nestedJsonScalarsAreListedUnderTheirTopLevelKey() {
     assertThat(scalars("{'a':'\\u0041/','db':{'pins':[1234,{'x':'y'}],'tls':true,'none':{}},'n':null,'z':1.50}"))
         .containsExactly("a=A/", "db=1234", "db=y", "z=1.50");
     assertThat(scalars("null")).isEmpty();

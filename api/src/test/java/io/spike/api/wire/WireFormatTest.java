@@ -44,7 +44,7 @@ class WireFormatTest {
 
   @ParameterizedTest
   @MethodSource("goldens")
-  void codecMatchesTheRecordedFormat(Golden golden) throws Exception {
+  void everyCodecMatchesGoldenFile(Golden golden) throws Exception {
     String[] name = golden.codec().split("\\.", -1);
     Codec<?> codec = (Codec<?>) Class.forName("io.spike.api.wire." + name[0]).getField(name[1]).get(null);
 

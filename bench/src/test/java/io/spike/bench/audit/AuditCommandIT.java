@@ -19,7 +19,7 @@ class AuditCommandIT {
   Path temporary;
 
   @Test
-  void printsAllMeasurements() throws Exception {
+  void auditBenchmarkPrintsAllMeasurements() throws Exception {
     StringWriter out = new StringWriter();
     AuditCommand command = new AuditCommand(new WorkDirectory() {
       @Override

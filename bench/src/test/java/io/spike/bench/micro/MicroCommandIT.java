@@ -36,7 +36,7 @@ class MicroCommandIT {
   }
 
   @Test
-  void runsEveryBenchmarkClass() throws Exception {
+  void runsEveryMicrobenchmarkClass() throws Exception {
     StringWriter out = new StringWriter();
     Path json = directory.resolve("figures.json");
     MicroCommand micro = command("(append|includes|workload|decodeEntry|encrypt|parsePut|cold|evolve|put)$", "--quick",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PolicyCommandTest {
 
   @Test
-  void measuresAnchoredAndUnanchoredPoliciesPerSize() throws CommandException {
+  void measuresAnchoredAndUnanchoredRegexesForEachPolicyCount() throws CommandException {
     StringWriter out = new StringWriter();
     PolicyCommand policy = command("--policies=10,50", "--decisions=50");
     policy.writeTo(new PrintWriter(out), new PrintWriter(out));

@@ -25,7 +25,7 @@ class ReplayCommandIT {
   private Path directory = Path.of("");
 
   @Test
-  void measuresEveryPhaseAndCleansUp() throws Exception {
+  void replayBenchmarkMeasuresEveryPhaseAndCleansUp() throws Exception {
     StringWriter out = new StringWriter();
     ReplayCommand replay = command("--secrets=300", "--value-bytes=64", "--heap=128");
     replay.writeTo(new PrintWriter(out), new PrintWriter(new StringWriter()));

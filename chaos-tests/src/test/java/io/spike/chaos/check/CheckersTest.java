@@ -42,7 +42,7 @@ class CheckersTest {
   }
 
   @Test
-  void linearizabilityRejectsStaleAndNeverStoredValues() throws Exception {
+  void linearizabilityCheckerRejectsStaleAndNeverStoredValues() throws Exception {
     Checker checker = new LinearizabilityChecker();
     accepts(checker, put(0, "a", OK, 1), put(2, "b", OK, 2), read(2, KEY, "a"), read(4, KEY, "b"));
     finds("read4", checker, put(0, "a", OK, 1), put(2, "b", OK, 2), read(4, KEY, "a"));
@@ -51,7 +51,7 @@ class CheckersTest {
   }
 
   @Test
-  void unorderedReadsAreToleratedOnlyUntilUpgradeEnds() throws Exception {
+  void knownReadOrderBugOfOldReleaseIsToleratedOnlyDuringUpgrade() throws Exception {
     Checker checker = new ReleaseDefects("4454067").withUnorderedReads(new LinearizabilityChecker());
     Event upgrade = new Event.FaultWindow(0, 20 * SECOND, "upgrade-node", List.of(), false);
     Event first = put(0, "a", OK, 1);
@@ -63,7 +63,7 @@ class CheckersTest {
   }
 
   @Test
-  void durabilityFindsLostOrOverwrittenWrite() throws Exception {
+  void durabilityCheckerDetectsLostOrOverwrittenWrite() throws Exception {
     Checker checker = new DurabilityChecker();
     accepts(checker, put(0, "a", OK, 1), put(2, "b", UNKNOWN, 0), stored(1, "a"));
     finds("is lost", checker, put(0, "a", OK, 1));
@@ -71,7 +71,7 @@ class CheckersTest {
   }
 
   @Test
-  void exactlyOnceFindsDuplicateRefusedAndUnrequestedWrites() throws Exception {
+  void exactlyOnceCheckerDetectsDuplicateUnsentAndUnrequestedWrites() throws Exception {
     Checker checker = new ExactlyOnceChecker();
     accepts(checker, put(0, "a", OK, 1), put(2, "b", UNKNOWN, 0), stored(1, "a"), stored(2, "b"));
     finds("[1, 2]", checker, put(0, "a", OK, 2), stored(1, "a"), stored(2, "a"));
@@ -80,7 +80,7 @@ class CheckersTest {
   }
 
   @Test
-  void revocationAllowsAccessOnlyWhileItMayBeGranted() throws Exception {
+  void revocationCheckerDetectsAccessAfterConfirmedRevocation() throws Exception {
     Checker checker = RevocationChecker.REVOKED;
     Event granted = suspension(0, Action.GRANT, 200);
     Event revoked = suspension(2, Action.REVOKE, 200);
@@ -98,7 +98,7 @@ class CheckersTest {
   }
 
   @Test
-  void readOfDestroyedSecretIsViolationDespiteUndelete() throws Exception {
+  void checkerDetectsReadOfDestroyedSecretEvenAfterUndelete() throws Exception {
     finds("succeeded after", RevocationChecker.DESTROYED, onSecret(0, Action.DESTROY), onSecret(2, Action.UNDELETE),
         onSecret(4, Action.READ));
   }
@@ -108,7 +108,7 @@ class CheckersTest {
   }
 
   @Test
-  void listsReflectEarlierWritesAndDestroys() throws Exception {
+  void listCheckerDetectsMissingAndUnexpectedSecretPaths() throws Exception {
     Checker checker = new ListChecker();
     Event written = onSecret(2, Action.PUT);
     Event destroyed = onSecret(6, Action.DESTROY);
@@ -121,7 +121,7 @@ class CheckersTest {
   }
 
   @Test
-  void auditRequiresOneRecordPerWriteAndDenial() throws Exception {
+  void auditCheckerRequiresOneRecordPerWriteAndDenial() throws Exception {
     Checker checker = new AuditChecker();
     Event write = new Audited("app", "secret put", KEY, 1, "", "", 1);
     accepts(checker, stored(1, "a"), write);
@@ -133,7 +133,7 @@ class CheckersTest {
   }
 
   @Test
-  void auditToleratesLostJournalOnlyOutsideStrictMode() throws Exception {
+  void auditCheckerToleratesRecordsLostWithDiskExceptInStrictMode() throws Exception {
     Checker checker = new AuditChecker();
     Event loss = new Event.JournalLoss(4 * SECOND, 6 * SECOND, "nexus-1");
     accepts(checker, read(0, KEY, "a"), access(KEY, "read0", 1), read(4, KEY, "a"), loss);
@@ -143,7 +143,7 @@ class CheckersTest {
   }
 
   @Test
-  void auditCountsFoldedReads() throws Exception {
+  void auditCheckerVerifiesCountOfAggregatedReadRecords() throws Exception {
     Checker checker = new AuditChecker();
     String key = "tenants/folded/registers/0";
     accepts(checker, read(0, key, "a"), read(2, key, "a"), access(key, "read2", 2));
@@ -156,7 +156,7 @@ class CheckersTest {
   }
 
   @Test
-  void watchesFindGapsRepeatsAndMissingEnds() throws Exception {
+  void watchCheckerDetectsMissingDuplicateAndReorderedEvents() throws Exception {
     Checker checker = new WatchChecker();
     Event closed = new Event.WatchClosed("");
     Event first = new Watched("", 10, KEY, 1);
@@ -169,7 +169,7 @@ class CheckersTest {
   }
 
   @Test
-  void copiesMustSurviveAndStatusMustNotMislead() throws Exception {
+  void replicaCheckerDetectsLostDataAndMisleadingNodeStatus() throws Exception {
     Checker checker = new CopyChecker();
     accepts(checker, new Event.Copy("nexus-1", 40, 40), new Event.Copy("nexus-2", 40, 41));
     finds("only 0 can be exported", checker, new Event.Copy("nexus-1", 40, 0));
@@ -177,7 +177,7 @@ class CheckersTest {
   }
 
   @Test
-  void convergenceComparesLogsAndValues() throws Exception {
+  void convergenceCheckerDetectsReplicasWithDifferentLogsOrValues() throws Exception {
     Checker checker = new ConvergenceChecker();
     Event first = new Event.Replica("nexus-1", "head", Map.of(KEY, data("a")));
     accepts(checker, stored(1, "a"), first, new Event.Replica("nexus-2", "head", Map.of(KEY, data("a"))));
@@ -186,7 +186,7 @@ class CheckersTest {
   }
 
   @Test
-  void progressToleratesPausesOnlyDuringOutage() throws Exception {
+  void progressCheckerToleratesStallsOnlyDuringInjectedOutage() throws Exception {
     Checker checker = new ProgressChecker();
     Event outage = new Event.FaultWindow(10 * SECOND, 50 * SECOND, "kill-all", List.of(), true);
     accepts(checker, put(0, "a", OK, 1), outage, put(60, "b", OK, 2));
@@ -208,7 +208,7 @@ class CheckersTest {
   }
 
   @Test
-  void canaryIsFoundInEveryEncoding(@TempDir Path directory) throws Exception {
+  void leakCheckerFindsCanarySecretAsPlaintextHexAndBase64(@TempDir Path directory) throws Exception {
     String canary = "canary-0123456789abcdef";
     Checker checker = new CanaryChecker(canary, List.of(directory));
     Path file = Files.write(directory.resolve("log"), new byte[]{-1, 0, 'c'});
@@ -224,7 +224,7 @@ class CheckersTest {
   }
 
   @Test
-  void coverageRejectsRunWithTooLittleActivity() {
+  void coverageCheckerRejectsRunWithTooFewFaultsOrOperations() {
     assertThat(new CoverageChecker(2, 1).check(history(put(0, "a", OK, 1)))).contains(
         "0 faults, fewer than the required 2", "0 leader changes, fewer than the required 1",
         "1 successful operations on registers, fewer than the required 80",

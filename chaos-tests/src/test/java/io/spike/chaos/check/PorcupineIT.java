@@ -24,7 +24,7 @@ class PorcupineIT {
   private static final List<Action> ACTIONS = List.of(Action.READ, Action.READ, Action.PUT, Action.CAS, Action.PATCH);
 
   @Test
-  void bothCheckersAgreeOnRandomHistories(@TempDir Path directory) throws Exception {
+  void ownLinearizabilityCheckerAgreesWithPorcupineOnRandomHistories(@TempDir Path directory) throws Exception {
     Prerequisites.requireCommand("go", "go", "version");
     Path program = directory.resolve("porcupine");
     Porcupine.build(Spike.root(), program);

@@ -114,7 +114,7 @@ class KubernetesIT {
 
   @Test
   @Order(2)
-  void chartNotesExportRecoveryShards() {
+  void commandsInHelmNotesExportRecoveryShards() {
     runNotes("create job spike-recover");
 
     assertThat(List.of(1, 2, 3))
@@ -123,7 +123,7 @@ class KubernetesIT {
 
   @Test
   @Order(3)
-  void appliedTreeRoundTripsThroughExport() throws IOException {
+  void exportMatchesAppliedSecretsFile() throws IOException {
     String output = runSection("Store secrets");
     String exported = output.substring(output.indexOf('{'));
     Files.writeString(directory.resolve("exported.json"), exported);
@@ -135,7 +135,7 @@ class KubernetesIT {
 
   @Test
   @Order(4)
-  void onlyBoundPodReadsWorkloadSecret() {
+  void secretRestrictedToOnePodIdentityIsDeniedToOtherPod() {
     runSection("Read a secret from a pod");
 
     assertThat(shell.run("kubectl -n web logs shop")).contains("example-key");
@@ -162,7 +162,7 @@ class KubernetesIT {
 
   @Test
   @Order(6)
-  void upgradeFailsNoWriteAndKeepsShardThreshold() throws Exception {
+  void rollingUpgradeFailsNoWriteAndKeepsEnoughUnsealShardsAvailable() throws Exception {
     List<String> before = podIds(SERVERS);
     shell.run(
         """
@@ -206,7 +206,7 @@ class KubernetesIT {
 
   @Test
   @Order(7)
-  void dedicatedReleasesAcceptOnlyTheirOwnPilot() {
+  void perTenantHelmReleaseRejectsAdministratorOfOtherTenant() {
     dedicatedReleases.finish();
 
     assertThat(callAsPilot("acme", "acme", "put probe owner=acme")).contains("exit 0");

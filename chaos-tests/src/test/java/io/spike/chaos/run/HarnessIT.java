@@ -26,7 +26,7 @@ class HarnessIT {
   }
 
   @Test
-  void netnsBackendPassesSmokeScenario() throws Exception {
+  void networkNamespaceBackendPassesSmokeScenario() throws Exception {
     assertThat(chaos("--scenario", "smoke")).contains("1 passed, 0 failed");
   }
 
@@ -36,7 +36,7 @@ class HarnessIT {
   }
 
   @Test
-  void everyBrokenBuildIsCaught() throws Exception {
+  void harnessDetectsEveryDeliberatelyInjectedBug() throws Exception {
     assertThat(chaos("--broken", "all")).contains(Defect.values().length + " passed, 0 failed");
   }
 

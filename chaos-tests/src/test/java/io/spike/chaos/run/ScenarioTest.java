@@ -24,7 +24,7 @@ class ScenarioTest {
   }
 
   @Test
-  void lostDisksSeedsCoverAllClusterVariants() {
+  void diskLossScenarioCoversBothClusterSizesWithAndWithoutSnapshots() {
     assertThat(LongStream.range(5, 9).mapToObj(seed -> Scenario.LOST_DISKS.cluster(Path.of("spike"), seed).nodes()
         + " " + Scenario.LOST_DISKS.hasSnapshots(seed)))
         .containsExactlyInAnyOrder("3 true", "3 false", "5 true", "5 false");
@@ -37,7 +37,7 @@ class ScenarioTest {
   }
 
   @Test
-  void manualListsEveryScenarioFaultAndBrokenBuild() throws IOException {
+  void documentationListsEveryScenarioFaultAndInjectedBug() throws IOException {
     assertThat(Files.readString(Path.of("../docs/fault-testing.md"))).contains(
         Stream.of(Scenario.values(), Fault.values(), Defect.values()).flatMap(Arrays::stream)
             .map(name -> "`" + name + "`").toList());

@@ -151,12 +151,12 @@ class BundleVerifierTest {
   // ---- Java verifier
 
   @Test
-  void everyEntryUnderCheckpointVerifies() {
+  void proofOfEveryEntryCoveredByCheckpointVerifies() {
     assertThat(genuine()).hasSize(9).allMatch(BundleVerifierTest::isProven).noneMatch(json -> json.contains("canary"));
   }
 
   @Test
-  void verifiedBundleExposesRecordAndPosition() throws UnprovenException {
+  void verifiedProofExposesAuditRecordAndLogPosition() throws UnprovenException {
     BundleVerifier.Proven proven = BundleVerifier.verify(log.json(SECRET).getBytes(UTF_8), key);
     assertThat(proven.record()).isEqualTo(log.bundle(SECRET).record());
     assertThat(proven.record().path()).isEqualTo("db/creds");
@@ -167,13 +167,13 @@ class BundleVerifierTest {
   }
 
   @Test
-  void forgedBundleIsRejected() {
+  void forgedProofIsRejected() {
     assertThat(forged()).hasSizeGreaterThan(50)
         .allSatisfy((name, json) -> assertThat(isProven(json)).as(name + ": " + json).isFalse());
   }
 
   @Test
-  void bundleWithAnyByteChangedIsRejected() {
+  void proofWithAnyByteChangedIsRejected() {
     byte[] json = log.json(SECRET).getBytes(UTF_8);
     for (int at = 0; at < json.length; at++) {
       byte[] changed = json.clone();
@@ -183,14 +183,14 @@ class BundleVerifierTest {
   }
 
   @Test
-  void bundleFromAnotherLogIsRejected() throws IOException {
+  void proofFromAnotherLogIsRejected() throws IOException {
     try (TestAuditLog other = TestAuditLog.create(directory.resolve("other"))) {
       assertThat(isProven(other.json(SECRET))).isFalse();
     }
   }
 
   @Test
-  void corruptLogKeyIsReported() {
+  void corruptVerificationKeyIsReported() {
     assertThatThrownBy(() -> VerifierKey.parse("x")).hasMessage("the log key is not of the form <name>+<hash>+<key>");
     String damaged = log.key().replace("spike/", "spook/");
     assertThatThrownBy(() -> VerifierKey.parse(damaged))
@@ -199,7 +199,7 @@ class BundleVerifierTest {
   }
 
   @Test
-  void bothVerifiersKnowEveryEntryKind() throws IOException {
+  void javaAndPythonVerifiersKnowEveryLogEntryType() throws IOException {
     Map<Integer, String> kinds = new LinkedHashMap<>();
     for (EntryKind kind : EntryKind.values()) {
       kinds.put(kind.code(), kind.label());
@@ -229,7 +229,7 @@ class BundleVerifierTest {
 
   /** docs/verify.md offers these samples to authors of other verifiers. */
   @Test
-  void bothVerifiersAcceptOnlyGenuineSample() throws Exception {
+  void javaAndPythonVerifiersAcceptGenuineSampleAndRejectForgedOne() throws Exception {
     Path keyFile = SAMPLES.resolve("log.key");
     VerifierKey sampled = VerifierKey.parse(Files.readString(keyFile));
     byte[] genuine = Files.readAllBytes(SAMPLES.resolve("genuine.json"));
@@ -241,7 +241,7 @@ class BundleVerifierTest {
   }
 
   @Test
-  void pythonVerifierStaysShort() throws IOException {
+  void pythonVerifierScriptStaysWithinLineLimit() throws IOException {
     assertThat(Files.readAllLines(PYTHON_VERIFIER)).hasSizeLessThanOrEqualTo(520);
   }
 

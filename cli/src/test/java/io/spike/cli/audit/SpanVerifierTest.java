@@ -66,7 +66,7 @@ class SpanVerifierTest {
   }
 
   @Test
-  void everySpanVerifiesWithAllAccessRecords() throws Exception {
+  void proofOfEveryLogRangeVerifiesAndContainsAllAccessRecords() throws Exception {
     for (long first = 1; first <= log.size(); first++) {
       for (long last = first; last <= log.size(); last++) {
         SpanVerifier.Proven proven = SpanVerifier.verify(log.span(first, last).getBytes(UTF_8),
@@ -84,7 +84,7 @@ class SpanVerifierTest {
   }
 
   @Test
-  void missingLeadingAccessRecordsAreReported() throws Exception {
+  void gapBeforeFirstAccessRecordOfNodeIsReported() throws Exception {
     try (TestAuditLog begun = TestAuditLog.create(directory.resolve("begun"))) {
       long at = begun.recordAccesses(5);
       byte[] span = begun.span(at, at).getBytes(UTF_8);
@@ -95,7 +95,7 @@ class SpanVerifierTest {
   }
 
   @Test
-  void spanMissingEntryOrRecordIsRejected() throws Exception {
+  void proofWithMissingLogEntryOrAccessRecordIsRejected() throws Exception {
     AuditSpan span = AuditCodecs.SPAN.decode(log.span(3, accessEntry).getBytes(UTF_8));
     for (int i = 0; i < span.entries().size(); i++) {
       assertRejected(new AuditSpan(span.format(), span.logKey(), span.checkpoint(), span.first(), span.beside(),

@@ -93,7 +93,7 @@ class TreeHeadTest {
 
   /** C2SP signed-note requires verifiers to ignore signatures from unknown keys. */
   @Test
-  void unknownSignaturesAreIgnoredAndLogSignatureRequired() throws Exception {
+  void signatureOfLogKeyIsRequiredAndUnknownSignaturesAreIgnored() throws Exception {
     VerifierKey key = VerifierKey.parse(Files.readString(SAMPLES.resolve("log.key")));
     String note = Files.readString(SAMPLES.resolve("older.checkpoint"));
     int end = note.indexOf("\n\n") + 2;

@@ -48,7 +48,7 @@ class BacklogTest {
   }
 
   @Test
-  void restoreDropsPendingEntriesBeyondLogEnd() {
+  void backupRestoreDropsPendingEntriesBeyondNewLogEnd() {
     Backlog backlog = new Backlog(Map.of(1L, 5L, 2L, 9L), _ -> {});
     backlog.settle(7);
     assertThat(backlog.pending()).isEqualTo(Map.of(1L, 5L));

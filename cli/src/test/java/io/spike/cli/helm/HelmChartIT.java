@@ -103,7 +103,7 @@ class HelmChartIT {
 
   @ParameterizedTest
   @FieldSource("VARIANTS")
-  void programsAcceptRenderedVariables(String options) throws Exception {
+  void serversAcceptEnvironmentVariablesRenderedByChart(String options) throws Exception {
     List<Manifest> manifests = render(options);
     Map<String, String> nexus = environment(pod(manifests, "nexus"));
     NexusConfig config = NexusConfig.read(List.of(), nexus);
@@ -130,7 +130,7 @@ class HelmChartIT {
 
   @ParameterizedTest
   @FieldSource("VARIANTS")
-  void podsAreConfined(String options) throws Exception {
+  void podsRunWithLeastPrivilegeAndReadOnlyRootFilesystem(String options) throws Exception {
     List<Manifest> manifests = render(options);
     assertThat(manifests).extracting(manifest -> manifest.text("kind"))
         .noneMatch(kind -> kind.startsWith("ClusterRole"));
@@ -148,7 +148,7 @@ class HelmChartIT {
   }
 
   @Test
-  void everyIdentityModeGivesEachPodItsRole() throws Exception {
+  void eachPodGetsItsSpiffeIdWithEveryCertificateSource() throws Exception {
     List<Manifest> selfSigned = render(DEFAULTS);
     List<Manifest> spire = render(CUSTOM_SAAS);
     List<Manifest> files = render(OPTIONS);
@@ -173,7 +173,7 @@ class HelmChartIT {
   }
 
   @Test
-  void disruptionBudgetsKeepQuorumAndShardThreshold() throws Exception {
+  void disruptionBudgetsKeepRaftQuorumAndEnoughUnsealShards() throws Exception {
     assertDisruptions(render(DEFAULTS), "2", "2", "RollingUpdate");
     assertDisruptions(render(OPTIONS), "3", "4", "RollingUpdate");
     assertDisruptions(render(MINIMAL), "1", "2", "OnDelete");
@@ -187,7 +187,7 @@ class HelmChartIT {
   }
 
   @Test
-  void profilesRequireSpreadAndGuaranteeResources() throws Exception {
+  void productionProfilesEnforceTopologySpreadAndGuaranteedResources() throws Exception {
     assertThat(pod(render(DEFAULTS), "nexus").texts("topologySpreadConstraints.whenUnsatisfiable"))
         .containsExactly("ScheduleAnyway", "ScheduleAnyway");
     for (String profile : List.of(ENTERPRISE, KAAS, SAAS)) {
@@ -203,7 +203,7 @@ class HelmChartIT {
   }
 
   @Test
-  void everyAffinityTermRequiresTenantNodes() throws Exception {
+  void everyNodeAffinityTermRequiresTenantLabel() throws Exception {
     List<Manifest> manifests = render(CUSTOM_SAAS);
     assertThat(pods(manifests)).isNotEmpty().allSatisfy(pod -> {
       assertThat(pod.all(TERMS)).extracting(term -> term.text("matchExpressions.key"))
@@ -213,7 +213,7 @@ class HelmChartIT {
   }
 
   @Test
-  void onlyNexusAndBootstrapReachKeepers() throws Exception {
+  void networkPolicyAdmitsOnlyServerAndBootstrapPodsToKeepers() throws Exception {
     List<Manifest> manifests = render(DEFAULTS);
     Manifest deny = named(manifests, "NetworkPolicy", "spike-default-deny");
     assertThat(deny.text("spec.policyTypes")).isEqualTo("Ingress,Egress");
@@ -225,7 +225,7 @@ class HelmChartIT {
   }
 
   @Test
-  void extraClientsAndVariablesKeepProfileSettings() throws Exception {
+  void extraNetworkPeersAndEnvironmentValuesDoNotReplaceProfileDefaults() throws Exception {
     assertThat(named(render(KAAS), "NetworkPolicy", "spike-nexus").all("spec.ingress"))
         .filteredOn(rule -> rule.text("from.ipBlock.cidr").equals("10.0.0.0/8"))
         .extracting(rule -> rule.text("from.namespaceSelector.matchExpressions.key"))
@@ -235,7 +235,7 @@ class HelmChartIT {
   }
 
   @Test
-  void emptyPeerListAllowsNoPeers() throws Exception {
+  void emptyNetworkPolicyPeerListDoesNotAllowAllTraffic() throws Exception {
     List<Manifest> manifests = render(MINIMAL);
     assertThat(ofKind(manifests, "NetworkPolicy"))
         .flatMap(
@@ -278,7 +278,7 @@ class HelmChartIT {
   }
 
   @Test
-  void bootstrapJobNameChangesOnlyWithItsPod() throws Exception {
+  void bootstrapJobNameChangesOnlyWhenPodSpecChanges() throws Exception {
     List<Manifest> first = render(DEFAULTS);
     List<Manifest> upgrade = render("--is-upgrade");
     assertThat(pods(upgrade)).isEqualTo(pods(first));
@@ -319,7 +319,7 @@ class HelmChartIT {
   }
 
   @Test
-  void chartIsAdmittedAsRestrictedAndUpgrades() throws Exception {
+  void chartInstallsAndUpgradesUnderRestrictedPodSecurity() throws Exception {
     try (KubeApiServer server = new KubeApiServer(directory)) {
       server.start();
       Helm helm = new Helm(directory, server.kubeconfig());

@@ -133,7 +133,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void failedMetadataWriteStopsBeforeVersions() {
+  void failedMetadataWriteAbortsBeforeSecretVersionsAreImported() {
     source.put("secret/metadata/db", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
         + VERSION + "}}");
     assertThatThrownBy(() -> run("secret")).isInstanceOf(IOException.class).hasMessage("responded with status 429");
@@ -141,7 +141,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void pathWithWhitespaceImportsVersionsBeforeMetadata() {
+  void versionsAreImportedBeforeMetadataForPathWithTrailingSpace() {
     source.put("secret/metadata/?list=true", "{'keys':['db ']}");
     source.put("secret/metadata/db%20", "{'cas_required':true,'created_time':'2026-01-01T00:00:00Z','versions':{'1':"
         + VERSION + "}}");
@@ -152,7 +152,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void pathClaimedByTwoMountsIsSkipped() throws Exception {
+  void secretsOfTwoMountsMappingToSamePathAreSkipped() throws Exception {
     source.put("secret/metadata/?list=true", "{'keys':['db','team/']}");
     source.put("secret/metadata/team/?list=true", "{'keys':['x']}");
     mount("team", "x", "y");
@@ -164,7 +164,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void versionsAreNotAddedToUnrelatedSecret() throws Exception {
+  void versionsAreNotImportedIntoDifferentSecretAtSamePath() throws Exception {
     String versions = "'versions':{'1':" + VERSION + "}}";
     target.put("secret/metadata/db", "{'created_time':'2025-01-01T00:00:00Z'," + versions);
     assertThat(run("secret"))
@@ -177,7 +177,7 @@ class VaultImporterTest {
   }
 
   @Test
-  void mountsGetAliasesAndConflictsAreReported() throws Exception {
+  void importCreatesAliasPerVaultMountAndReportsConflicts() throws Exception {
     mount("team/kv", "x");
     mount("taken", "y");
     assertThat(run("secret", "team/kv", "taken")).contains("Mount aliases: team/kv/\n", "mount alias taken/",
@@ -212,14 +212,14 @@ class VaultImporterTest {
   }
 
   @Test
-  void unnamedFolderIsReportedAndSkipped() throws Exception {
+  void folderWithEmptyNameIsReportedAndSkipped() throws Exception {
     source.put("secret/metadata/?list=true", "{'keys':['/','db']}");
     assertThat(run("secret")).contains("folder secret//");
     assertThat(requests).noneMatch(resource -> resource.contains("//"));
   }
 
   @Test
-  void permissionReachingAnotherMountIsSkipped() throws Exception {
+  void policyRuleThatWouldCoverAnotherMountIsNotImported() throws Exception {
     mount("team", "x");
     source.put("sys/auth", "{'jwt/':{'type':'jwt'}}");
     source.put("auth/jwt/role?list=true", "{'keys':['web']}");

@@ -38,13 +38,13 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void folderReadWithoutListIsDropped() {
+  void folderReadRuleWithoutListCapabilityIsNotImported() {
     assertThat(translate("path \"secret/data/web/*\" { capabilities = [\"read\"] }")).isEmpty();
     assertThat(skipped).singleElement().asString().contains("reveals secret names");
   }
 
   @Test
-  void writeRequiresAllCapabilitiesItImplies() {
+  void writePermissionIsGrantedOnlyWithAllEquivalentVaultCapabilities() {
     assertThat(translate("path \"secret/data/a\" { capabilities = [\"create\", \"update\", \"delete\"] }"))
         .containsExactly(new Grant("a", false, List.of("put")));
     assertThat(skipped).singleElement().asString().contains("destroy");
@@ -54,7 +54,7 @@ class VaultPermissionsTest {
   }
 
   @Test
-  void putRequiresCreateAndUpdate() {
+  void putPermissionRequiresBothCreateAndUpdateCapabilities() {
     assertThat(translate("path \"secret/data/ci/*\" { capabilities = [\"create\", \"update\"] }"))
         .containsExactly(new Grant("ci/", true, List.of("put")));
     assertThat(skipped).isEmpty();
@@ -87,7 +87,7 @@ class VaultPermissionsTest {
       "path 'secret/metadata/app' { capabilities = ['deny'] }", "{'path':{'secret/data/app/admin':{'policy':'deny'}}}",
       "{'path':[{'secret/data/app/admin':[{'capabilities':['deny']}]}]}",
       "{'path':{'secret/data/app/admin':{'capabilities':['deny']},'secret/data/app/admin':{'capabilities':['read']}}}"})
-  void denyAppliesInEverySyntax(String denial) {
+  void denyRuleIsHonoredInEveryVaultPolicySyntax(String denial) {
     List<VaultRule> grants = VaultRule.parse("""
         name = "app"
         path "/secret/data/app/*" { capabilities = ["read"] }

@@ -139,7 +139,7 @@ class OidcFlowsTest {
   }
 
   @Test
-  void untrustedProviderHasNoDeviceFlow() throws Exception {
+  void deviceFlowIsRefusedForUntrustedProvider() throws Exception {
     distrust();
 
     assertThatThrownBy(this::device).hasMessageContaining("omit --device");
@@ -164,7 +164,7 @@ class OidcFlowsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void untrustedProviderLogsInWithIssOrItsOwnRedirectUri(boolean withIss) throws Exception {
+  void untrustedProviderLoginUsesIssParameterOrDedicatedRedirectUri(boolean withIss) throws Exception {
     sendsIss = withIss;
     distrust();
     FutureTask<String> login = browser();

@@ -23,7 +23,7 @@ class PodAddressesTest {
       ::/0                | fe80::/10                 | true
       ::/0                | fd00::/8                  | false
       """)
-  void cidrIncludesOtherTenantUnlessExcepted(String cidr, String except, boolean included) {
+  void cidrCoveringOtherTenantPodIsDetectedUnlessPodIsExcluded(String cidr, String except, boolean included) {
     PodAddresses pods = new PodAddresses();
     pods.add("10.1.0.1", "acme");
     pods.add("10.1.0.255", "globex");

@@ -43,7 +43,7 @@ class ConsoleProxyTest {
   }
 
   @Test
-  void linkIsExchangedForSessionOnce() throws IOException {
+  void loginLinkTokenCanBeExchangedForSessionOnlyOnce() throws IOException {
     assertThat(send("POST /ui/session", "wrong")).startsWith("HTTP/1.1 401");
     assertThat(send(WHOAMI, linkToken)).startsWith("HTTP/1.1 401");
 

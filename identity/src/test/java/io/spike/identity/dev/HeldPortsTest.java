@@ -17,7 +17,7 @@ class HeldPortsTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
   @Test
-  void heldPortCanBeReboundAndRefusesWhileIdle() throws IOException {
+  void reservedPortCanBeBoundRepeatedlyAndRefusesConnectionsInBetween() throws IOException {
     try (HeldPorts ports = new HeldPorts()) {
       int port = ports.next();
       for (int round = 0; round < 3; round++) {
@@ -33,7 +33,7 @@ class HeldPortsTest {
   }
 
   @Test
-  void heldPortCannotBeTaken() throws IOException {
+  void reservedPortCannotBeBoundByOtherSocket() throws IOException {
     try (HeldPorts ports = new HeldPorts(); Socket other = new Socket()) {
       int port = ports.next();
       other.setReuseAddress(false);

@@ -171,7 +171,7 @@ class MtlsServerTest {
   /** Vault's clients have a token and no certificate; a handshake for each request made them ten times as slow. */
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void clientWithoutCertificateKeepsConnection(HttpClient.Version version) throws Exception {
+  void permittedClientWithoutCertificateReusesOneConnection(HttpClient.Version version) throws Exception {
     MtlsServer.Settings settings = TestNet.settings(nexus).withStrangers();
     try (MtlsServer server = MtlsServer.start(settings, new PeerEcho());
         HttpClient client = HttpClient.newBuilder().version(version).sslContext(anonymous()).build()) {

@@ -42,7 +42,7 @@ class RotationUnderLoadIT {
   /** The client is never rebuilt: the server alone ensures that no connection outlives a certificate. */
   @ParameterizedTest
   @EnumSource(HttpClient.Version.class)
-  void requestsSucceedAndConnectionsStayWithinLifetime(HttpClient.Version version) throws Exception {
+  void noRequestFailsAndNoConnectionOutlivesCertificateLifetime(HttpClient.Version version) throws Exception {
     DevAuthority authority = DevAuthority.create("spike.ist", LIFETIME);
     try (DevWorkloadApi api = DevWorkloadApi.start(authority, true);
         DevSocket serverSocket = api.listen(directory.resolve("s"), Registrations.everyone(TestNet.NEXUS));
