@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Values that quoting, line endings or encodings could corrupt round-trip through a real cluster byte for byte. Each command carries
- * them all; {@code AwkwardValuesTest} covers more output formats without a cluster.
+ * them all; {@code SpecialCharactersIT} covers more output formats without a cluster.
  */
 @ExtendWith(SharedCluster.class)
 @Tag("packaging")
