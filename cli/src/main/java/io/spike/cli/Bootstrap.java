@@ -9,7 +9,10 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.time.Duration;
 
-/** {@code spike bootstrap}. The implementation is loaded only when it runs. */
+/**
+ * The {@code spike bootstrap} command: initializes a new cluster by generating its root key and giving the shards to
+ * the Keepers, the servers that hold one shard each. The implementation is loaded only when it runs.
+ */
 final class Bootstrap implements Verb {
 
   private static final String FORCE = "--force";

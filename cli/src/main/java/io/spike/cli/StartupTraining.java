@@ -2,7 +2,10 @@ package io.spike.cli;
 
 import io.spike.cli.command.CommandTable;
 
-/** The main class of the run that records the AOT cache. It links every group's table, so that no command pays for that at startup. */
+/**
+ * The main class of the training run that records the JVM's ahead-of-time (AOT) cache. It loads every command group's
+ * table, so that no command pays for that at startup.
+ */
 public final class StartupTraining {
 
   private StartupTraining() {}

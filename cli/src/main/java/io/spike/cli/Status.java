@@ -20,11 +20,14 @@ import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike status}. */
+/**
+ * The {@code spike status} command: shows the cluster's nodes, leader, seal state and Keepers (the servers that hold
+ * the root key's shards).
+ */
 final class Status extends ClusterVerb {
 
   Status() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override
@@ -100,6 +103,7 @@ final class Status extends ClusterVerb {
     String epoch = "epoch " + rootKey.epoch();
     if (rootKey.rotation() != null)
       return epoch + "; " + rootKey.rotation();
+    // An epoch is a version of the root key; recovery() is the one whose recovery shards were exported.
     if (rootKey.recovery() == rootKey.epoch())
       return epoch;
     return epoch + "; its recovery shards have not been exported: run 'spike operator recover'";

@@ -163,7 +163,7 @@ final class Attempts implements AutoCloseable {
     private boolean outcomeUnknown;
     private long retries;
     private int attempts;
-    /** The verdict that all addresses share in this round, if any; null before the first attempt. */
+    /** The decision that all addresses share in this round, if any; null before the first attempt. */
     private @Nullable Verdict commonVerdict;
     private boolean verdictsDiffer;
     /** Empty for none. */

@@ -26,8 +26,9 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JDK HTTP client and its requests in flight. {@code users} counts them, and is negative once the pool is to close
- * after the last one. Thread-safe.
+ * One JDK HTTP client with its connections, and a count of its requests in flight, so that it can be replaced without
+ * aborting them. {@code users} is that count, and is negative once the pool is to close after the last request.
+ * Thread-safe.
  */
 final class Pool {
 
@@ -117,7 +118,7 @@ final class Pool {
   /**
    * Nodes close a connection no earlier than after 30 minutes or 3/8 of its certificates' lifetime. All requests
    * sharing it would then start handshakes at once, so the pool is replaced earlier and the new one ramps up through
-   * its gate.
+   * its limiter.
    */
   void onResponse(HttpResponse<?> response) {
     if (response.version() != HttpClient.Version.HTTP_2 || due.get() != 0)

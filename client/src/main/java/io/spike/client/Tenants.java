@@ -28,7 +28,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Tenant management. Obtained from {@link SpikeClient#tenants()}; throws the same exceptions. */
+/**
+ * Tenant management. Obtained from {@link SpikeClient#tenants()}; throws the same exceptions. A pilot is an
+ * administrator. A scope, called a part in method names, is a folder in a tenant with its own limits and pilot.
+ */
 public final class Tenants {
 
   private final SpikeClient client;

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
-/** The only class that needs Hikari on the class path. */
+/**
+ * Gives rotated database credentials to Hikari connection pools. The only class that needs Hikari on the class path.
+ */
 final class HikariPools {
 
   private HikariPools() {}

@@ -1,7 +1,7 @@
 package io.spike.spring;
 
 /**
- * One location, {@code spike:PATH} or {@code spike:PATH?prefix=PREFIX}.
+ * One {@code spring.config.import} location: {@code spike:PATH} or {@code spike:PATH?prefix=PREFIX}.
  *
  * @param prefix is put before each key; empty or ending with a dot
  */

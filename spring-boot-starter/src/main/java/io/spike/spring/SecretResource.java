@@ -3,7 +3,10 @@ package io.spike.spring;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigDataResource;
 
-/** An import, with the settings that were known where it was declared. */
+/**
+ * A secret to import into Spring's configuration, with the connection settings that were known where the import was
+ * declared.
+ */
 final class SecretResource extends ConfigDataResource {
 
   final SecretImport secret;

@@ -13,11 +13,14 @@ import io.spike.client.audit.TreeHead;
 import io.spike.client.audit.UnprovenException;
 import io.spike.client.audit.VerifierKey;
 
-/** {@code spike audit consistency}: trusts only the log key and the file, not the cluster. */
+/**
+ * The {@code spike audit consistency} command: verifies that the log has only grown since a saved checkpoint (the log's
+ * signed size and Merkle root). It trusts only the log's public key and the saved file, not the cluster.
+ */
 public final class AuditConsistency extends ClusterVerb {
 
   public AuditConsistency() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

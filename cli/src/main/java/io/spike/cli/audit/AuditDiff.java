@@ -25,14 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code spike audit diff}. */
+/** The {@code spike audit diff} command: shows what changed between two points in time, and who changed it. */
 public final class AuditDiff extends ClusterVerb {
 
   private static final String FROM = "--from";
   private static final String TO = "--to";
 
   public AuditDiff() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

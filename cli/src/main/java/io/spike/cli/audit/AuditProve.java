@@ -16,14 +16,17 @@ import io.spike.client.audit.BundleVerifier;
 import io.spike.client.audit.UnprovenException;
 import java.util.List;
 
-/** {@code spike audit prove}. */
+/**
+ * The {@code spike audit prove} command: exports a Merkle proof of one log entry (a bundle) or of a range of entries (a
+ * span), for offline verification.
+ */
 public final class AuditProve extends ClusterVerb {
 
   private static final String OUTPUT = "--output";
   private static final int INDENT = 2;
 
   public AuditProve() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

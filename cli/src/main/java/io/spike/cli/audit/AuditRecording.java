@@ -8,13 +8,16 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.util.List;
 
-/** {@code spike audit recording}. */
+/**
+ * The {@code spike audit recording} command: shows or sets how a tenant's reads are written to the audit log. The mode
+ * {@code folded} merges bursts of identical reads into one record with a count.
+ */
 public final class AuditRecording extends ClusterVerb {
 
   private static final List<String> MODES = List.of("folded", "full", "strict");
 
   public AuditRecording() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -11,14 +11,17 @@ import io.spike.cli.line.Parsed;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike audit retention}. */
+/**
+ * The {@code spike audit retention} command: shows or sets how many days the audit log keeps access records (called
+ * {@code answers} in the API) and denial records.
+ */
 public final class AuditRetention extends ClusterVerb {
 
   private static final String ACCESS_RECORDS = "--answers";
   private static final String DENIALS = "--denials";
 
   public AuditRetention() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

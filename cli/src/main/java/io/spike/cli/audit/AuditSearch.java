@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike audit query}. */
+/**
+ * The {@code spike audit query} command: lists or counts the audit records that match a filter, and can write a proof
+ * of the result. A record's presenter is the client certificate that presented the actor's token.
+ */
 public final class AuditSearch extends ClusterVerb {
 
   private static final String ACTOR = "--actor";
@@ -44,7 +47,7 @@ public final class AuditSearch extends ClusterVerb {
   private static final int RECORDS_PER_OUTPUT_CHECK = 100;
 
   public AuditSearch() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

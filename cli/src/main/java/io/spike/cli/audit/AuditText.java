@@ -9,7 +9,10 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 import java.util.function.Function;
 
-/** {@code spike audit checkpoint} and {@code spike audit key}: print the node's response unchanged. */
+/**
+ * The commands {@code spike audit checkpoint} and {@code spike audit key}: print the log's signed size and Merkle root,
+ * or its public key, exactly as the node returns it.
+ */
 public final class AuditText extends ClusterVerb {
 
   private final String name;
@@ -19,7 +22,7 @@ public final class AuditText extends ClusterVerb {
   private final boolean signed;
 
   private AuditText(String name, String summary, boolean signed, Function<SpikeClient, String> text) {
-    super(false);
+    super(/* write= */ false);
     this.signed = signed;
     this.name = name;
     this.summary = summary;

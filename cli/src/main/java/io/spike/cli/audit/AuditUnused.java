@@ -9,13 +9,13 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.Parsed;
 import io.spike.cli.output.Format;
 
-/** {@code spike audit unused}. */
+/** The {@code spike audit unused} command: lists secrets that were not read and policies that allowed no request. */
 public final class AuditUnused extends ClusterVerb {
 
   private static final int TABLE_COLUMNS = 4;
 
   public AuditUnused() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -21,7 +21,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike audit who-read}, {@code blast-radius} and {@code rotation-debt}: who knows which version of which secret. */
+/**
+ * The commands {@code spike audit who-read}, {@code blast-radius} and {@code rotation-debt}: report which identity has
+ * seen which version of which secret. A {@link SecretUse} sums up one identity's reads or writes of one version; its
+ * {@code carried} field says which of those values a later version still has.
+ */
 public final class AuditUses extends ClusterVerb {
 
   private static final String IGNORE_KEY = "--ignore-key";
@@ -47,7 +51,7 @@ public final class AuditUses extends ClusterVerb {
   }
 
   private AuditUses(Supplier<Command> command, int arguments, String emptyMessage, Query query) {
-    super(false);
+    super(/* write= */ false);
     this.command = command;
     this.arguments = arguments;
     this.emptyMessage = emptyMessage;

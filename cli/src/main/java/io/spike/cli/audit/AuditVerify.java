@@ -27,7 +27,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike audit verify}: works offline. */
+/**
+ * The {@code spike audit verify} command: verifies a proof file offline and prints its content. The file covers one log
+ * entry (a bundle), a range of entries (a span), a query's results (findings) or all entries of a tenant (a history).
+ * The verifiers call an entry {@code closed} if retention or tenant erasure removed its records.
+ */
 public final class AuditVerify implements Verb {
 
   private static final String REMOVED = "--removed";

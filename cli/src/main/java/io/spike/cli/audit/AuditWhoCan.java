@@ -11,14 +11,14 @@ import io.spike.cli.line.Parsed;
 import io.spike.cli.output.Format;
 import io.spike.client.CallOptions;
 
-/** {@code spike audit who-can}. */
+/** The {@code spike audit who-can} command: shows the identities and SPIFFE ID patterns that may access a secret. */
 public final class AuditWhoCan extends ClusterVerb {
 
   private static final String ACTION = "--action";
   private static final int TABLE_COLUMNS = 5;
 
   public AuditWhoCan() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -21,7 +21,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The inputs of verification: keys and proof files. */
+/** Reads and writes proof files, and parses the flags for the public keys that verify them. */
 final class Evidence {
 
   static final String WITNESS_KEY = "--witness-key";

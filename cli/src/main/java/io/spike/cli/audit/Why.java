@@ -17,11 +17,11 @@ import io.spike.client.SpikeException;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 
-/** {@code spike why}. */
+/** The {@code spike why} command: explains why a request was denied, from the audit record of the denial. */
 public final class Why extends ClusterVerb {
 
   public Why() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

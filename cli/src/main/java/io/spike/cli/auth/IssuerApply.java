@@ -16,13 +16,13 @@ import io.spike.cli.output.Renderer;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code spike auth issuer apply}. */
+/** The {@code spike auth issuer apply} command: creates or replaces a trusted JWT issuer and its roles from a file. */
 final class IssuerApply extends ClusterVerb {
 
   private static final String FILE = "--file";
 
   IssuerApply() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

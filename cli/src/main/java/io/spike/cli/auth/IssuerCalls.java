@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads issuers for the commands of this package. */
+/**
+ * Fetches trusted JWT issuers from the cluster, and finds or replaces their roles, for the {@code spike auth} commands.
+ */
 final class IssuerCalls {
 
   private IssuerCalls() {}

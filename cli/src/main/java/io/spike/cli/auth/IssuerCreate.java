@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** {@code spike auth issuer create}. */
+/** The {@code spike auth issuer create} command: registers a trusted JWT issuer, so that its users can log in. */
 final class IssuerCreate extends ClusterVerb {
 
   private static final String PRESET = "--preset";
   private static final String SCOPE = "scope tenants/";
 
   IssuerCreate() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -11,11 +11,11 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike auth issuer delete}. */
+/** The {@code spike auth issuer delete} command: deletes a trusted JWT issuer and revokes its tokens. */
 final class IssuerDelete extends ClusterVerb {
 
   IssuerDelete() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** {@code spike auth issuer get}. */
+/** The {@code spike auth issuer get} command: shows a trusted JWT issuer and its roles. */
 final class IssuerGet extends ClusterVerb {
 
   IssuerGet() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -16,11 +16,11 @@ import io.spike.cli.output.Table;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** {@code spike auth issuer list}. */
+/** The {@code spike auth issuer list} command: lists the trusted JWT issuers of the cluster or of one tenant. */
 final class IssuerList extends ClusterVerb {
 
   IssuerList() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

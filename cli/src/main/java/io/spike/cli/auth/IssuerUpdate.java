@@ -9,11 +9,11 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.util.function.UnaryOperator;
 
-/** {@code spike auth issuer update}. */
+/** The {@code spike auth issuer update} command: changes the given settings of a trusted JWT issuer. */
 final class IssuerUpdate extends ClusterVerb {
 
   IssuerUpdate() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

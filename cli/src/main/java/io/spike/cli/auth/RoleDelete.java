@@ -11,11 +11,11 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.util.List;
 
-/** {@code spike auth role delete}. */
+/** The {@code spike auth role delete} command: deletes a JWT issuer's role and revokes its tokens. */
 final class RoleDelete extends ClusterVerb {
 
   RoleDelete() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

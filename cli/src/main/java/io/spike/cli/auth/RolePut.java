@@ -11,11 +11,11 @@ import io.spike.cli.line.Parsed;
 import java.util.List;
 import java.util.Map;
 
-/** {@code spike auth role put}. */
+/** The {@code spike auth role put} command: creates or replaces a role, which maps an issuer's JWTs to a SPIFFE ID. */
 final class RolePut extends ClusterVerb {
 
   RolePut() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -11,11 +11,11 @@ import io.spike.cli.line.Parsed;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** {@code spike auth role update}. */
+/** The {@code spike auth role update} command: changes the given settings of a JWT issuer's role. */
 final class RoleUpdate extends ClusterVerb {
 
   RoleUpdate() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -9,7 +9,7 @@ import io.spike.cli.line.Parsed;
 import io.spike.cli.output.Format;
 import io.spike.store.backup.Backup;
 
-/** {@code spike operator backup inspect}: works offline. */
+/** The {@code spike operator backup inspect} command: verifies a backup file offline and prints its summary. */
 public final class BackupInspect implements Verb {
 
   @Override

@@ -17,14 +17,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/** {@code spike operator backup restore}. */
+/**
+ * The {@code spike operator backup restore} command: uploads a backup into an empty cluster, optionally only up to an
+ * earlier log position.
+ */
 public final class BackupRestore extends ClusterVerb {
 
   private static final String TO = "--to";
   private static final String UNSIGNED = "--unsigned";
 
   public BackupRestore() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

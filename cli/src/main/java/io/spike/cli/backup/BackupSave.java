@@ -11,11 +11,11 @@ import io.spike.cli.line.Parsed;
 import io.spike.store.backup.Backup;
 import java.io.IOException;
 
-/** {@code spike operator backup save}. */
+/** The {@code spike operator backup save} command: downloads an encrypted backup of the cluster and verifies it. */
 public final class BackupSave extends ClusterVerb {
 
   public BackupSave() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

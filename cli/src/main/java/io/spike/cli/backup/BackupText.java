@@ -21,7 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reads backups and prints their summary. */
+/** Reads and verifies backup files, and prints their summary. */
 final class BackupText {
 
   private static final int BUFFER = 256 * 1024;
@@ -33,7 +33,7 @@ final class BackupText {
     return read(name, console, "verifying the backup", (_, _) -> {});
   }
 
-  /** Also passes each part to {@code reader}. */
+  /** Also passes each chunk to {@code reader}. */
   static Backup read(String name, Console console, String activity, BackupFile.Reader reader) throws CommandException {
     try (
         InputStream in = new BufferedInputStream(Progress.reading(console.directory().resolve(name), console, activity),

@@ -16,7 +16,10 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** {@code spike operator raft recover}: works offline. */
+/**
+ * The {@code spike operator raft recover} command: after a loss of quorum, turns a stopped node's data directory into a
+ * backup file. Works offline.
+ */
 public final class RaftRecover implements Verb {
 
   private static final String DATA = "--data-dir";

@@ -15,7 +15,7 @@ import io.spike.client.SpikeException;
 import io.spike.client.Upload;
 import java.util.Arrays;
 
-/** {@code spike cipher decrypt}. */
+/** The {@code spike cipher decrypt} command: has the cluster decrypt the output of {@code spike cipher encrypt}. */
 public final class CipherDecrypt extends ClusterVerb {
 
   private static final String VERSION = "--version";
@@ -24,7 +24,7 @@ public final class CipherDecrypt extends ClusterVerb {
   private static final int MAX_VERSION = 255;
 
   public CipherDecrypt() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -12,13 +12,16 @@ import io.spike.client.Upload;
 import java.io.ByteArrayOutputStream;
 import java.util.Objects;
 
-/** {@code spike cipher encrypt}. */
+/**
+ * The {@code spike cipher encrypt} command: has the cluster encrypt data without storing it, like Vault's transit
+ * engine.
+ */
 public final class CipherEncrypt extends ClusterVerb {
 
   private static final String PLAINTEXT = "--plaintext";
 
   public CipherEncrypt() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

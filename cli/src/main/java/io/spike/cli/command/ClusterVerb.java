@@ -9,7 +9,7 @@ import io.spike.client.CallOptions;
 import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 
-/** A command that calls the cluster. All input is validated before it connects. */
+/** The base class of CLI commands that call the cluster. All input is validated before it connects. */
 public abstract class ClusterVerb implements Verb {
 
   private final boolean write;

@@ -6,7 +6,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.io.IOException;
 
-/** SPIKE's confirmation prompt, answered on standard input or skipped with {@code --yes}. */
+/** A yes/no confirmation prompt, answered on standard input or skipped with {@code --yes}. */
 public final class Confirmation {
 
   private static final String YES = "--yes";

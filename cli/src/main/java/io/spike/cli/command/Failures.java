@@ -7,7 +7,10 @@ import io.spike.cli.output.ShellWord;
 import io.spike.client.SpikeException;
 import java.util.OptionalLong;
 
-/** Maps a failed call to an exit code and SPIKE's error message, with added details. */
+/**
+ * Maps a failed client call to the command's exit code and error message. Messages begin as in the Go implementation of
+ * SPIKE, and add details.
+ */
 public final class Failures {
 
   /** Starts the message of a denial whose reason the server discloses. */

@@ -5,7 +5,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** One command, such as {@code spike secret get}. Created only to run it or to show help. */
+/** One runnable CLI command, such as {@code spike secret get}. Created only to run it or to show help. */
 public interface Verb {
 
   /** Its options and help. Positional arguments are checked by {@link #run}. */

@@ -9,7 +9,7 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.time.Instant;
 
-/** {@code spike context delete}. */
+/** The {@code spike context delete} command: deletes a named set of connection settings and its stored token. */
 final class ContextDelete implements Verb {
 
   @Override

@@ -13,7 +13,7 @@ import io.spike.cli.output.Table;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code spike context list}. */
+/** The {@code spike context list} command: lists the contexts, which are named connection settings as in kubectl. */
 final class ContextList implements Verb {
 
   @Override

@@ -7,7 +7,7 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike context set}. */
+/** The {@code spike context set} command: creates or changes a context, a named set of connection settings. */
 final class ContextSet implements Verb {
 
   @Override

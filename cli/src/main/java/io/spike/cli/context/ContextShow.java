@@ -10,7 +10,7 @@ import io.spike.cli.output.Format;
 import io.spike.cli.output.Renderer;
 import java.util.List;
 
-/** {@code spike context show}. */
+/** The {@code spike context show} command: prints a context, a named set of connection settings. */
 final class ContextShow implements Verb {
 
   @Override

@@ -9,7 +9,7 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.List;
 
-/** {@code spike context use}. */
+/** The {@code spike context use} command: selects the named connection settings that later commands use. */
 final class ContextUse implements Verb {
 
   private static final String NONE = "--none";

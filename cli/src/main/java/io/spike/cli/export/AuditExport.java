@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike audit export}: one process per sink, so that a failed sink blocks nothing else. */
+/**
+ * The {@code spike audit export} command: streams the audit log to a file, a syslog server or an HTTP endpoint (the
+ * sink). Each sink has its own process, so that a failed sink blocks nothing else.
+ */
 public final class AuditExport extends ClusterVerb {
 
   private static final String STATE = "--state";
@@ -22,7 +25,7 @@ public final class AuditExport extends ClusterVerb {
   private static final int MAX_ATTEMPTS_WITH_ONCE = 6;
 
   public AuditExport() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

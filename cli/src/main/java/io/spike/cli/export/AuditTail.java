@@ -14,13 +14,13 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 
-/** {@code spike audit tail}. */
+/** The {@code spike audit tail} command: prints new log entries as JSON lines until it is interrupted. */
 public final class AuditTail extends ClusterVerb {
 
   static final String FROM = "--from";
 
   public AuditTail() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Decides which entries wait because their tenant is sealed. From a tenant's first sealed entry on all of its entries wait, so that they
- * stay in order and one sequence per tenant describes the backlog.
+ * Tracks the log entries that an audit export must hold back, because their tenant is sealed and they cannot be
+ * decrypted. From a tenant's first sealed entry on all of its entries wait, so that they stay in order and one sequence
+ * number per tenant describes the backlog.
  */
 final class Backlog {
 
@@ -64,7 +65,7 @@ final class Backlog {
     return catchingUp.stream().mapToLong(this::from).min().orElseThrow();
   }
 
-  /** Returns the pending entries that can now be sent, from an earlier page ending before {@code next}. */
+  /** Returns the pending entries that can now be sent, from an earlier page ending before {@code nextSequence}. */
   List<LogEntry> catchUp(List<LogEntry> page, long next) {
     List<LogEntry> ready = new ArrayList<>();
     for (LogEntry entry : page) {
@@ -81,7 +82,7 @@ final class Backlog {
     return ready;
   }
 
-  /** Drops the tenants that have nothing pending before {@code next}: they caught up, or a restore cut the log back. */
+  /** Drops the tenants that have nothing pending before {@code nextSequence}: they caught up, or a restore cut the log back. */
   void settle(long next) {
     pending.values().removeIf(from -> from >= next);
     catchingUp.retainAll(pending.keySet());

@@ -153,7 +153,7 @@ final class Follower {
   }
 
   /**
-   * The first sequence missing from a sink that has everything up to {@code last}. After a restore, new entries replace
+   * The first sequence missing from a sink that has everything up to {@code lastPosition}. After a restore, new entries replace
    * those that were not in the backup.
    */
   private long resumeSequenceAfter(Position last) {

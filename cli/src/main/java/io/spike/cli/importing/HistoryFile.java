@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a tenant's history, one page per line, if a file name is given. Write errors do not stop the import. */
+/**
+ * Writes an imported tenant's audit history from its source cluster to a file, one page per line, if a file name is
+ * given. Write errors do not stop the import.
+ */
 final class HistoryFile implements AutoCloseable {
 
   private final String name;

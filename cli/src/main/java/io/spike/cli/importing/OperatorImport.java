@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** {@code spike operator import}. */
+/**
+ * The {@code spike operator import} command: copies secrets and policies from another SPIKE deployment or from Vault.
+ */
 public final class OperatorImport extends ClusterVerb {
 
   private static final String FROM = "--from";
@@ -26,7 +28,7 @@ public final class OperatorImport extends ClusterVerb {
   private static final String DRY_RUN = "--dry-run";
 
   public OperatorImport() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

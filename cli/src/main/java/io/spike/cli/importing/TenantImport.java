@@ -16,7 +16,10 @@ import java.io.InputStream;
 import java.nio.file.InvalidPathException;
 import java.time.temporal.ChronoUnit;
 
-/** {@code spike tenant import}. */
+/**
+ * The {@code spike tenant import} command: uploads a file that {@code spike tenant export} wrote on another cluster,
+ * chunk by chunk, and reports what was imported, what already existed and what was left out.
+ */
 public final class TenantImport extends ClusterVerb {
 
   private static final String LOG_KEY = "--log-key";
@@ -24,7 +27,7 @@ public final class TenantImport extends ClusterVerb {
   private static final String DRY_RUN = "--dry-run";
 
   public TenantImport() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override
@@ -55,6 +58,7 @@ public final class TenantImport extends ClusterVerb {
       try (pages;
           InputStream file = new BufferedInputStream(
               Progress.reading(console.directory().resolve(name), console, dryRun ? "checking" : "importing"))) {
+        // take() imports the file, and calls back with the result of each chunk.
         client.tenants().take(file, logKey, dryRun, chunk -> {
           addToReport(chunk, report, console);
           pages.add(chunk.history());
@@ -77,6 +81,7 @@ public final class TenantImport extends ClusterVerb {
       console.notice("tenant " + chunk.tenant() + " as of " + chunk.position() + ", "
           + chunk.time().truncatedTo(ChronoUnit.SECONDS) + ", signed by " + chunk.logKey());
     chunk.warnings().forEach(console::notice);
+    // "There" counts what already existed in this cluster; notCarried() lists what was not imported unchanged.
     report.countVersions(chunk.versions(), chunk.versionsThere());
     report.countPolicies(chunk.policies(), chunk.policiesThere());
     chunk.notCarried().forEach(omission -> report.skip(omission.what(), omission.why()));

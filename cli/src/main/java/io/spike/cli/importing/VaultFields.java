@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds conditions in Vault's policies and roles. Any field that is set and not known to be harmless is one: Vault keeps adding them. */
+/**
+ * Finds the fields of a Vault policy or role that restrict access in a way that cannot be imported. Any field that is
+ * set and not known to be harmless counts, because Vault keeps adding them.
+ */
 final class VaultFields {
 
   /** Go's zero values, as JSON. */

@@ -33,7 +33,10 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.util.List;
 
-/** {@code spike login}. */
+/**
+ * The {@code spike login} command: exchanges a JWT from an OpenID Connect provider or a file for a token, and stores it
+ * in a context (a named set of connection settings).
+ */
 public final class Login implements Verb {
 
   static final String DEVICE = "--device";

@@ -18,7 +18,7 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.time.Instant;
 
-/** {@code spike logout}. */
+/** The {@code spike logout} command: revokes the current token and deletes the stored copy. */
 public final class Logout implements Verb {
 
   @Override

@@ -15,11 +15,11 @@ import io.spike.cli.output.Table;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** {@code spike whoami}. */
+/** The {@code spike whoami} command: shows the caller's identity and roles as the server sees them. */
 public final class WhoAmI extends ClusterVerb {
 
   public WhoAmI() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -9,11 +9,11 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike mount delete}. */
+/** The {@code spike mount delete} command: deletes an alias that shows a folder to Vault clients as a KV mount. */
 final class MountDelete extends ClusterVerb {
 
   MountDelete() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -15,11 +15,11 @@ import io.spike.cli.output.Renderer;
 import io.spike.cli.output.Table;
 import java.util.List;
 
-/** {@code spike mount list}. */
+/** The {@code spike mount list} command: lists the aliases that show folders to Vault clients as KV mounts. */
 final class MountList extends ClusterVerb {
 
   MountList() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -10,11 +10,11 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.util.List;
 
-/** {@code spike mount put}. */
+/** The {@code spike mount put} command: sets an alias that shows a folder to Vault clients as a KV mount. */
 final class MountPut extends ClusterVerb {
 
   MountPut() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

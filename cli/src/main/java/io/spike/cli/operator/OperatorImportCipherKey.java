@@ -21,7 +21,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** {@code spike operator import-cipher-key}. */
+/**
+ * The {@code spike operator import-cipher-key} command: imports the key of a deployment of the Go implementation of
+ * SPIKE, so that this cluster can decrypt data that it encrypted.
+ */
 public final class OperatorImportCipherKey extends ClusterVerb {
 
   private static final String FILE = "--file";
@@ -32,7 +35,7 @@ public final class OperatorImportCipherKey extends ClusterVerb {
   private static final int MAX_BLOB_BYTES = 64 * 1024 * 1024;
 
   public OperatorImportCipherKey() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

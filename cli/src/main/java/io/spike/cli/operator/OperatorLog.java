@@ -21,7 +21,10 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
-/** {@code spike operator log}. */
+/**
+ * The {@code spike operator log} command: lists the entries of the replicated event log. An entry's descriptor holds
+ * its actor, path and reason, its facts are its event data, and its leaf is its Merkle leaf hash.
+ */
 public final class OperatorLog extends ClusterVerb {
 
   private static final String FROM = "--from";
@@ -32,7 +35,7 @@ public final class OperatorLog extends ClusterVerb {
   private static final int LEAF_SHOWN = 12;
 
   public OperatorLog() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -13,7 +13,7 @@ import java.util.List;
 public final class OperatorPromote extends ClusterVerb {
 
   public OperatorPromote() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.SortedMap;
 
-/** {@code spike operator recover}. */
+/** The {@code spike operator recover} command: exports the root key's recovery shards (Shamir shares) to files. */
 public final class OperatorRecover extends ClusterVerb {
 
   private static final String DIRECTORY = "--dir";
@@ -21,7 +21,7 @@ public final class OperatorRecover extends ClusterVerb {
 
   /** A write, because issuing shards is recorded. */
   public OperatorRecover() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -10,11 +10,11 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike operator restore}. */
+/** The {@code spike operator restore} command: submits one recovery shard of the root key to unseal the cluster. */
 public final class OperatorRestore extends ClusterVerb {
 
   public OperatorRestore() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

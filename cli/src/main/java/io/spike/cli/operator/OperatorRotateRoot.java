@@ -15,13 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike operator rotate root}. */
+/**
+ * The {@code spike operator rotate root} command: rotates the root key, after warning if that would leave backups or
+ * the cluster without usable recovery shards. An epoch is a version of the root key.
+ */
 public final class OperatorRotateRoot extends ClusterVerb {
 
   private static final String DROP = "--drop-old-recovery";
 
   public OperatorRotateRoot() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -10,13 +10,16 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.util.List;
 
-/** {@code spike operator rotate tenant} and {@code cipher}. */
+/**
+ * The commands {@code spike operator rotate tenant} and {@code rotate cipher}: rotate a tenant's storage key, or the
+ * key that {@code spike cipher} uses for it. An epoch is a version of the key.
+ */
 public final class OperatorRotateTenant extends ClusterVerb {
 
   private final boolean cipher;
 
   private OperatorRotateTenant(boolean cipher) {
-    super(true);
+    super(/* write= */ true);
     this.cipher = cipher;
   }
 

@@ -8,11 +8,11 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike operator seal}. */
+/** The {@code spike operator seal} command: makes all nodes wipe their keys from memory. */
 public final class OperatorSeal extends ClusterVerb {
 
   public OperatorSeal() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -7,11 +7,14 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike operator unseal}. */
+/**
+ * The {@code spike operator unseal} command: makes the nodes rebuild the root key from the Keepers, the servers that
+ * hold its shards.
+ */
 public final class OperatorUnseal extends ClusterVerb {
 
   public OperatorUnseal() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

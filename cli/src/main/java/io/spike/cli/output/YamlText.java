@@ -37,7 +37,7 @@ final class YamlText {
     return yaml.toString();
   }
 
-  /** Continues the current line. A map or list is aligned at {@code column}; a scalar belongs to the key or hyphen at {@code owner}. */
+  /** Continues the current line. A map or list is aligned at {@code column}; a scalar belongs to the key or hyphen at {@code parentColumn}. */
   private void write(@Nullable Object value, int column, int owner) {
     String indent = "";
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {

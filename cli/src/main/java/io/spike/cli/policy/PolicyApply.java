@@ -34,7 +34,7 @@ public final class PolicyApply extends ClusterVerb {
   private static final String SIMULATE = "--simulate";
 
   public PolicyApply() {
-    super(true);
+    super(/* write= */ true);
   }
 
   /** The change to one policy; {@code before} is null for a creation and {@code after} for a deletion. */

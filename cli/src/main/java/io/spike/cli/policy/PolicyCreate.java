@@ -14,14 +14,14 @@ import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** {@code spike policy create}. */
+/** The {@code spike policy create} command: creates an access policy from flags or a template. */
 public final class PolicyCreate extends ClusterVerb {
 
   private static final String TEMPLATE = "--template";
   private static final String TENANT = "--tenant";
 
   public PolicyCreate() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -10,11 +10,11 @@ import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 import java.util.OptionalLong;
 
-/** {@code spike policy delete}. */
+/** The {@code spike policy delete} command: deletes an access policy after confirmation. */
 public final class PolicyDelete extends ClusterVerb {
 
   public PolicyDelete() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class PolicyExplain extends ClusterVerb {
   private static final String ACTION = "--action";
 
   public PolicyExplain() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -21,11 +21,11 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** {@code spike policy get}. */
+/** The {@code spike policy get} command: shows one version of an access policy. */
 public final class PolicyGet extends ClusterVerb {
 
   public PolicyGet() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

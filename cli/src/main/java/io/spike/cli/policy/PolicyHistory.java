@@ -24,7 +24,7 @@ import java.util.List;
 public final class PolicyHistory extends ClusterVerb {
 
   public PolicyHistory() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

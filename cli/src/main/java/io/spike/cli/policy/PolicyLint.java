@@ -22,7 +22,7 @@ public final class PolicyLint extends ClusterVerb {
   private static final String TENANT = "--tenant";
 
   public PolicyLint() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -18,11 +18,11 @@ import io.spike.client.CallOptions;
 import java.io.PrintStream;
 import java.util.List;
 
-/** {@code spike policy list}. */
+/** The {@code spike policy list} command: lists the active access policies. */
 public final class PolicyList extends ClusterVerb {
 
   public PolicyList() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

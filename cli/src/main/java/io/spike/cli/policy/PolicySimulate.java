@@ -13,13 +13,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 
-/** {@code spike policy simulate}. */
+/**
+ * The {@code spike policy simulate} command: shows who would gain or lose access after a policy change, by evaluating
+ * recorded requests against it.
+ */
 public final class PolicySimulate extends ClusterVerb {
 
   private static final String FILE = "--file";
 
   public PolicySimulate() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -13,7 +13,7 @@ import io.spike.client.SpikeException;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** {@code spike secret delete --recursive}: soft-deletes all versions of every secret in a folder. */
+/** Runs {@code spike secret delete --recursive}: soft-deletes all versions of every secret in a folder. */
 record FolderDelete(String prefix, Parsed parsed, Console console) implements ClusterVerb.Call {
 
   @Override

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What the commands that change a whole folder have in common. */
+/** Listing and error helpers for the commands that work on all secrets under a path prefix (a folder). */
 public final class Folders {
 
   static final String RECURSIVE = "--recursive";
@@ -67,7 +67,7 @@ public final class Folders {
           + " cannot be used with a command that makes several writes; it is safe to run again without one.");
   }
 
-  /** The error for a failed write, with {@code state} saying what it leaves behind. */
+  /** The error for a failed write, with {@code outcomeMessage} saying what it leaves behind. */
   public static CommandException failure(SpikeException e, String path, String state) {
     CommandException cause = Secrets.failure(e, path);
     return new CommandException(cause.exitCode(), cause.getMessage() + " " + state);

@@ -23,7 +23,7 @@ public final class SecretCopy extends ClusterVerb {
   private final boolean move;
 
   private SecretCopy(boolean move) {
-    super(true);
+    super(/* write= */ true);
     this.move = move;
   }
 

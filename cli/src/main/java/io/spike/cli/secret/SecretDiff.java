@@ -35,7 +35,7 @@ public final class SecretDiff extends ClusterVerb {
   private record KeyChange(String key, @Nullable RawJson from, @Nullable RawJson to) {}
 
   public SecretDiff() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class SecretGet extends ClusterVerb {
   private static final String DOCKER_ENV = "docker-env";
 
   public SecretGet() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class SecretList extends ClusterVerb {
   private final boolean find;
 
   private SecretList(boolean find) {
-    super(false);
+    super(/* write= */ false);
     this.find = find;
   }
 

@@ -34,14 +34,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike secret metadata get}: prints SPIKE's fields first, then additional ones. */
+/**
+ * The {@code spike secret metadata get} command: shows a secret's attributes and versions without its values. The
+ * fields that the Go implementation of SPIKE prints come first.
+ */
 public final class SecretMetadataGet extends ClusterVerb {
 
   private static final String RULE = "-".repeat(50) + "\n";
   private static final String EXPIRED = "expired";
 
   public SecretMetadataGet() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

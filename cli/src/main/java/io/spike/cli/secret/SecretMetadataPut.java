@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike secret metadata put}. */
+/**
+ * The {@code spike secret metadata put} command: updates a secret's attributes (type, labels, validity period), version
+ * settings and custom metadata.
+ */
 public final class SecretMetadataPut extends ClusterVerb {
 
   private static final String MAX_VERSIONS = "--max-versions";
@@ -25,7 +28,7 @@ public final class SecretMetadataPut extends ClusterVerb {
   private static final String REMOVE_CUSTOM = "--remove-custom-metadata";
 
   public SecretMetadataPut() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

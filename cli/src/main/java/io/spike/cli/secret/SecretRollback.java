@@ -10,13 +10,13 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.util.OptionalLong;
 
-/** {@code spike secret rollback}. */
+/** The {@code spike secret rollback} command: writes the values of an earlier version as a new version. */
 public final class SecretRollback extends ClusterVerb {
 
   private static final String VERSION = "--version";
 
   public SecretRollback() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

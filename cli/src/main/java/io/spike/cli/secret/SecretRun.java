@@ -27,7 +27,7 @@ public final class SecretRun extends ClusterVerb {
   private static final String KEEP_TOKEN = "--keep-token";
 
   public SecretRun() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -11,7 +11,10 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import io.spike.client.SpikeClient;
 
-/** {@code spike secret delete}, {@code undelete} and {@code destroy}. */
+/**
+ * The commands {@code spike secret delete}, {@code undelete} and {@code destroy}: soft-delete, restore or permanently
+ * remove versions of a secret.
+ */
 public final class SecretVersions extends ClusterVerb {
 
   private static final String ALL = "--all";
@@ -23,7 +26,7 @@ public final class SecretVersions extends ClusterVerb {
   private final Change change;
 
   private SecretVersions(Change change) {
-    super(true);
+    super(/* write= */ true);
     this.change = change;
   }
 

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** {@code spike secret put} and {@code patch}. */
+/**
+ * The commands {@code spike secret put} and {@code patch}: write a new version of a secret, replacing all of its keys
+ * or only the given ones.
+ */
 public final class SecretWrite extends ClusterVerb {
 
   private static final String LITERAL = "--literal";
@@ -31,7 +34,7 @@ public final class SecretWrite extends ClusterVerb {
   private final boolean patch;
 
   private SecretWrite(boolean patch) {
-    super(true);
+    super(/* write= */ true);
     this.patch = patch;
   }
 

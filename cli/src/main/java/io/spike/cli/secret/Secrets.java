@@ -30,7 +30,7 @@ record Secrets(Map<String, SecretValues> byPath) implements AutoCloseable {
     return secrets;
   }
 
-  /** The caller closes it. With {@code named}, an error names the path, because there are several. */
+  /** The caller closes it. With {@code includePathInError}, an error names the path, because there are several. */
   static SecretValues get(SpikeClient client, String path, long version, boolean named) throws CommandException {
     try {
       SecretValues values = client.get(path, version);

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Looks for the policies of deploy/policies by name. It does not compare their rules. */
+/**
+ * Checks that the Gatekeeper or Kyverno admission policies from deploy/policies are installed and enforced. It looks
+ * for them by name and does not compare their rules. A sole tenant is one whose pods must run on its own nodes.
+ */
 final class AdmissionInspection {
 
   private static final List<String> VALIDATIONS = List.of("tenant-nodes", "tenant-scheduler", "tenant-tolerations");

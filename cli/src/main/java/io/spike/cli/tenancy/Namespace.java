@@ -18,6 +18,7 @@ record Namespace(String name, Map<String, String> labels) {
     return !tenant().isEmpty();
   }
 
+  /** Whether its pods must run on nodes that are reserved for its tenant. */
   boolean isSoleTenant() {
     return "true".equals(labels.get(Labels.SOLE_TENANT));
   }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Inspects sole-tenant nodes, and where pods run. */
+/**
+ * Checks that Kubernetes nodes reserved for one tenant are tainted, and that pods run only on the nodes meant for them.
+ * A sole tenant is one whose pods must run on its own nodes.
+ */
 final class NodeInspection {
 
   private final Namespaces namespaces;

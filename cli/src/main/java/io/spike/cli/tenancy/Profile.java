@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The kinds of tenant, named like the tenant templates. */
+/** The kinds of tenant, each with its default Kubernetes quota and API access. Named like the tenant templates. */
 enum Profile {
   /** A semi-trusted team, whose administrators can delegate their permissions. */
   ENTERPRISE(16, 100, 2),

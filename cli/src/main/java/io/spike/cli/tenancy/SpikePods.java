@@ -3,7 +3,10 @@ package io.spike.cli.tenancy;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The Nexus and Keeper pods of all releases, recognized by the chart's labels. */
+/**
+ * Collects the namespaces and the lowest priority of SPIKE's own server pods (Nexus and Keeper), which it recognizes by
+ * the Helm chart's labels.
+ */
 final class SpikePods {
 
   /** Only Kubernetes' own classes, such as system-cluster-critical, are higher. */

@@ -65,7 +65,7 @@ public final class TenancyCheck implements Verb {
   private static final class StoreCheckCommand extends ClusterVerb {
 
     StoreCheckCommand() {
-      super(false);
+      super(/* write= */ false);
     }
 
     @Override

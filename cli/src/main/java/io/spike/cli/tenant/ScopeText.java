@@ -11,7 +11,9 @@ import io.spike.cli.output.Table;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Prints the usage and limits of a tenant's scopes. */
+/**
+ * Prints the usage and limits of a tenant's scopes. A scope is a folder with its own limits; the API calls it a part.
+ */
 final class ScopeText {
 
   private ScopeText() {}

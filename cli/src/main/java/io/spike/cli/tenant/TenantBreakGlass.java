@@ -12,7 +12,10 @@ import io.spike.cli.line.Flag;
 import io.spike.cli.line.Parsed;
 import java.time.Duration;
 
-/** {@code spike tenant break-glass}. */
+/**
+ * The {@code spike tenant break-glass} command: gives superusers temporary, audited access to a closed tenant, one
+ * whose secret values are normally hidden from them.
+ */
 public final class TenantBreakGlass extends ClusterVerb {
 
   private static final String REASON = "--reason";
@@ -20,7 +23,7 @@ public final class TenantBreakGlass extends ClusterVerb {
   private static final Duration MAX_DURATION = Duration.ofHours(24);
 
   public TenantBreakGlass() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -16,7 +16,10 @@ import io.spike.client.SpikeClient;
 import java.io.IOException;
 import java.time.Duration;
 
-/** {@code spike tenant erase}. */
+/**
+ * The {@code spike tenant erase} command: permanently erases a tenant's keys and values. It can wait for the erasure
+ * certificate, a proof of the log entry that confirms that every node has purged its files.
+ */
 public final class TenantErase extends ClusterVerb {
 
   private static final String CONFIRM = "--confirm";
@@ -25,7 +28,7 @@ public final class TenantErase extends ClusterVerb {
   private static final int PAUSE_MILLIS = 500;
 
   public TenantErase() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

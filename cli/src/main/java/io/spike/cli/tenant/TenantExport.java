@@ -12,14 +12,17 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.Tenants;
 import java.io.IOException;
 
-/** {@code spike tenant export}. */
+/**
+ * The {@code spike tenant export} command: writes a tenant's secrets and policies to a file that only the destination
+ * cluster can decrypt.
+ */
 public final class TenantExport extends ClusterVerb {
 
   private static final String FOR = "--for";
   private static final String OUT = "--out";
 
   public TenantExport() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override
@@ -50,6 +53,7 @@ public final class TenantExport extends ClusterVerb {
         file.finish();
         console.out().println("Exported tenant " + name + " to " + out + ": " + exported.secrets() + " secrets with "
             + exported.versions() + " versions.");
+        // notCarried() lists what the file leaves out.
         exported.notCarried()
             .forEach(omission -> console.notice("not exported: " + omission.what() + "; " + omission.why()));
       } catch (IOException e) {

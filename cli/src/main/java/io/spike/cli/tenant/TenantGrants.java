@@ -18,11 +18,14 @@ import io.spike.cli.output.Table;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** {@code spike tenant grants}. */
+/**
+ * The {@code spike tenant grants} command: lists the break-glass grants, which gave superusers temporary access to a
+ * tenant's secret values.
+ */
 public final class TenantGrants extends ClusterVerb {
 
   public TenantGrants() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

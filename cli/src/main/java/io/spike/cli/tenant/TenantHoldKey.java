@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** {@code spike tenant hold-key}. */
+/**
+ * The {@code spike tenant hold-key} command: protects a tenant with a new key that the cluster's operators do not have,
+ * and prints that key's Shamir shards for the tenant's own key holders.
+ */
 public final class TenantHoldKey extends ClusterVerb {
 
   private static final String SHARDS = "--shards";
@@ -29,7 +32,7 @@ public final class TenantHoldKey extends ClusterVerb {
   private static final int MAX_SHARDS = 255;
 
   public TenantHoldKey() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

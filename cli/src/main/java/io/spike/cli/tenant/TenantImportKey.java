@@ -7,11 +7,14 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike tenant import-key}. */
+/**
+ * The {@code spike tenant import-key} command: prints the public key for which another cluster encrypts a tenant that
+ * it exports to this one.
+ */
 public final class TenantImportKey extends ClusterVerb {
 
   public TenantImportKey() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

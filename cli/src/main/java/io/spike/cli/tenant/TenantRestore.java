@@ -21,14 +21,18 @@ import io.spike.client.SpikeClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code spike tenant restore}. */
+/**
+ * The {@code spike tenant restore} command: previews and then rolls back a tenant's secrets to an earlier point in
+ * time. Each {@link Change} has the secret's current version ({@code now}), its earlier version ({@code then}) and the
+ * outcome ({@code becomes}).
+ */
 public final class TenantRestore extends ClusterVerb {
 
   private static final String AS_OF = "--as-of";
   private static final String DRY_RUN = "--dry-run";
 
   public TenantRestore() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -9,11 +9,11 @@ import io.spike.cli.line.CommandException;
 import io.spike.cli.line.ExitCode;
 import io.spike.cli.line.Parsed;
 
-/** {@code spike tenant seal}. */
+/** The {@code spike tenant seal} command: makes all nodes wipe one tenant's keys from memory. */
 public final class TenantSeal extends ClusterVerb {
 
   public TenantSeal() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

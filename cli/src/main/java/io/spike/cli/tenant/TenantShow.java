@@ -13,7 +13,10 @@ import io.spike.cli.output.Format;
 import java.util.List;
 import java.util.Set;
 
-/** {@code spike tenant list}, {@code show} and {@code usage}. */
+/**
+ * The commands {@code spike tenant list}, {@code show} and {@code usage}: print tenants with their usage and limits. A
+ * scope, which the API calls a part, is a folder with its own limits.
+ */
 public final class TenantShow extends ClusterVerb {
 
   private static final String PARTS = "--parts";
@@ -23,7 +26,7 @@ public final class TenantShow extends ClusterVerb {
   private final String name;
 
   private TenantShow(String name) {
-    super(false);
+    super(/* write= */ false);
     this.name = name;
   }
 

@@ -17,7 +17,11 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** {@code spike tenant spire-entries}: prints a tenant's SPIRE registration entries. Works offline. */
+/**
+ * The {@code spike tenant spire-entries} command: prints the SPIRE registration entries that give a tenant's Kubernetes
+ * service accounts their SPIFFE IDs. Works offline. In those IDs, {@code nexus} is the store's server, {@code keeper} a
+ * server that holds a root key shard, and {@code pilot} an administrator.
+ */
 public final class TenantSpireEntries implements Verb {
 
   private static final String SHARED = "--shared";

@@ -10,14 +10,17 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.Tenants;
 import java.util.function.BiFunction;
 
-/** {@code spike tenant suspend}, {@code resume}, {@code close}, {@code open} and {@code return-key}. */
+/**
+ * The commands {@code spike tenant suspend}, {@code resume}, {@code close}, {@code open} and {@code return-key}. Each
+ * makes one call that changes a tenant, and prints the tenant's new state.
+ */
 public final class TenantState extends ClusterVerb {
 
   private final Command command;
   private final BiFunction<Tenants, String, TenantDetails> action;
 
   private TenantState(BiFunction<Tenants, String, TenantDetails> action, String name, String... description) {
-    super(true);
+    super(/* write= */ true);
     this.action = action;
     this.command = Command.named(name, "<name>", description);
   }

@@ -13,11 +13,13 @@ import io.spike.cli.line.Parsed;
 import io.spike.client.Tenants;
 import java.util.Optional;
 
-/** {@code spike tenant unseal}. */
+/**
+ * The {@code spike tenant unseal} command: unseals one tenant, submitting key shards if the tenant holds its own key.
+ */
 public final class TenantUnseal extends ClusterVerb {
 
   public TenantUnseal() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

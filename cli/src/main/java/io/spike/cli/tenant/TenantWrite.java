@@ -11,7 +11,10 @@ import io.spike.cli.line.Parsed;
 import io.spike.cli.output.Format;
 import java.util.List;
 
-/** {@code spike tenant create} and {@code update}. */
+/**
+ * The commands {@code spike tenant create} and {@code update}: set a tenant's limits and labels, or the limits of one
+ * scope (a folder in the tenant, which the API calls a part).
+ */
 public final class TenantWrite extends ClusterVerb {
 
   private static final String TEMPLATE = "--template";
@@ -20,7 +23,7 @@ public final class TenantWrite extends ClusterVerb {
   private final boolean creates;
 
   private TenantWrite(boolean creates) {
-    super(true);
+    super(/* write= */ true);
     this.creates = creates;
   }
 

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
 
-/** Reads and validates one secret of a file. */
+/** Reads and validates one secret in the JSON file of {@code spike apply}. */
 final class SecretReader {
 
   private final JsonWalker json;

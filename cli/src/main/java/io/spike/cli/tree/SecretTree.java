@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a file.
+ * The parsed file of {@code spike apply} and {@code spike export}: secrets by tenant, cluster and namespace.
  *
  * @param scopes the folder of each cluster that the file names, even if it lists no secret there; for a partial
  *     cluster, the folders of its namespaces instead

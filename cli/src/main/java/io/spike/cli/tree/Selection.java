@@ -2,7 +2,7 @@ package io.spike.cli.tree;
 
 import io.spike.api.SecretLocation;
 
-/** The part of the hierarchy to export. An empty name selects all. */
+/** The tenant, cluster and namespace to which {@code spike export} is limited. An empty name selects all. */
 record Selection(String tenant, String cluster, String namespace) {
 
   boolean isEverything() {

@@ -24,7 +24,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Reads all selected secrets at one log position, or fails. */
+/**
+ * Reads all secrets that {@code spike export} selects as of one log position, so that the export is consistent. Fails
+ * if any cannot be read.
+ */
 final class Snapshot {
 
   /** The clock difference that the server tolerates. */

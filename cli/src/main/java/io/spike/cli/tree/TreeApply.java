@@ -21,7 +21,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code spike apply}: validates the whole file and plans every change before the first write. */
+/**
+ * The {@code spike apply} command: makes the stored secrets match a JSON file, like {@code kubectl apply}. It validates
+ * the whole file and plans every change before the first write.
+ */
 public final class TreeApply extends ClusterVerb {
 
   private static final String FILE = "--file";
@@ -29,7 +32,7 @@ public final class TreeApply extends ClusterVerb {
   private static final String PRUNE = "--prune";
 
   public TreeApply() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

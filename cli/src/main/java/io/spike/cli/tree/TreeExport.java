@@ -17,7 +17,10 @@ import io.spike.client.SpikeException;
 import java.util.Arrays;
 import java.util.List;
 
-/** {@code spike export}: writes nothing until it has read every secret. */
+/**
+ * The {@code spike export} command: writes secrets as the JSON file that {@code spike apply} reads. It writes nothing
+ * until it has read every secret.
+ */
 public final class TreeExport extends ClusterVerb {
 
   private static final String TENANT = "--tenant";
@@ -29,7 +32,7 @@ public final class TreeExport extends ClusterVerb {
       + NAMESPACE + ".";
 
   public TreeExport() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import tools.jackson.core.JsonToken;
 
-/** Reads and validates the tenants, clusters and namespaces of a file. */
+/** Reads and validates the JSON file of {@code spike apply}: its tenants, clusters, namespaces and secrets. */
 final class TreeReader {
 
   private final JsonWalker json;

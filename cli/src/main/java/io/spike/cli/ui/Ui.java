@@ -13,7 +13,9 @@ import io.spike.client.SpikeClient;
 import io.spike.client.SpikeException;
 import java.io.IOException;
 
-/** {@code spike ui}. */
+/**
+ * The {@code spike ui} command: serves the web console on loopback with the caller's identity until it is interrupted.
+ */
 public final class Ui extends ClusterVerb {
 
   private static final String PORT = "--port";
@@ -21,7 +23,7 @@ public final class Ui extends ClusterVerb {
   private static final int MAX_PORT = 65_535;
 
   public Ui() {
-    super(true);
+    super(/* write= */ true);
   }
 
   @Override

@@ -39,7 +39,7 @@ public final class WatchChanges extends ClusterVerb {
   private static final int STREAM_STARTED = 200;
 
   public WatchChanges() {
-    super(false);
+    super(/* write= */ false);
   }
 
   @Override

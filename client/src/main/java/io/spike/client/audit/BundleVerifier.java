@@ -13,8 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies a proof bundle as specified in docs/verify.md, section "Proof bundles". Needs only the bundle and the log's
- * public key. Stateless and thread-safe.
+ * Verifies a bundle: a Merkle proof that one entry is in the signed log, with the entry's disclosed payloads (its
+ * parts). Needs only the bundle and the log's public key. Specified in docs/verify.md, section "Proof bundles".
+ * Stateless and thread-safe.
  */
 public final class BundleVerifier {
 

@@ -1,7 +1,7 @@
 package io.spike.client.audit;
 
 /**
- * Payload 1 of an entry: who did what and why. Absent fields are empty.
+ * The payload of a log entry that records who did what and why (payload number 1). Absent fields are empty.
  *
  * @param actor the caller's SPIFFE ID
  * @param path a path within the tenant, or a tenant's name

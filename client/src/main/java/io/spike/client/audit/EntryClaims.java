@@ -18,7 +18,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the disclosed content of consecutive proven entries against their commitments. Not thread-safe. */
+/**
+ * Checks the content that a proof discloses for log entries against the salted hashes (commitments) in those entries,
+ * and collects it as readable records. The proof format calls an entry's payloads {@code parts} and its access records
+ * {@code answers}. Not thread-safe.
+ */
 final class EntryClaims {
 
   private static final byte[] LABEL = "spike/v1/record".getBytes(US_ASCII);
@@ -28,6 +32,7 @@ final class EntryClaims {
   private static final int SEED = 32;
 
   private final boolean withTexts;
+  /** The latest range of access record numbers for each tenant and node. */
   private final Map<String, AccessRange> known = new HashMap<>();
   private List<Numbered> records = new ArrayList<>();
   private final Removals removals = new Removals();

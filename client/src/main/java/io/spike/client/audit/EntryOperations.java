@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
 
-/** The operation under which a query finds an entry: docs/verify.md, section "Findings". */
+/**
+ * Maps a log entry to the operation name, such as {@code secret put}, under which an audit query finds it; see
+ * docs/verify.md, section "Findings".
+ */
 final class EntryOperations {
 
   private static final int TENANT_CHANGED = 22;

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Verifies findings as specified in docs/verify.md, section "Findings": the span is valid, and the listed records are
- * exactly those that the query selects from it. Stateless and thread-safe.
+ * Verifies findings, the proof of an audit query's results: the enclosed range of log entries (the span) is valid, and
+ * the listed records are exactly those that the query selects from it. Specified in docs/verify.md, section "Findings".
+ * Stateless and thread-safe.
  */
 public final class FindingsVerifier {
 

@@ -103,6 +103,7 @@ public final class HistoryVerifier {
       signed.putLong(before);
       all.add(stored);
     }
+    // beside() holds the hashes of the subtrees that contain none of these entries.
     Deque<byte[]> siblings = new ArrayDeque<>(page.beside());
     if (!key.verifies(signed.array(), page.signature())) {
       throw new UnprovenException(

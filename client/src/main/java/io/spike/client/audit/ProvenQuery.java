@@ -15,7 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The query of a file of findings, and which records it selects: docs/verify.md, section "Findings". Immutable. */
+/**
+ * The filter of an audit query as it is stored in a proof of the query's results, and the test of which records it
+ * selects; see docs/verify.md, section "Findings". Immutable.
+ */
 public final class ProvenQuery {
 
   private static final String NAME = "--(actor|login|path|prefix|tenant|operation|outcome|policy|request|node|from|to|since|until) ";

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Distinguishes content that the log removed from content stripped from a proof: the log has an entry for each removal.
- * Not thread-safe.
+ * Distinguishes content that retention or tenant erasure removed from content that someone stripped from a proof: the
+ * log has an entry for each real removal. Not thread-safe.
  */
 final class Removals {
 

@@ -12,12 +12,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of a verified span as a query sees it: docs/verify.md, section "Findings".
+ * One audit record from a verified range of log entries (a span), with the fields that a query filters on; see
+ * docs/verify.md, section "Findings".
  *
- * @param tenant number
+ * @param tenant the tenant's number
  * @param target name of the tenant that a record of the system tenant is about; else empty
  * @param inner whether {@code path} is relative to the tenant
- * @param request null if the entry has only the blinded id
+ * @param request null if the entry has the request ID only in blinded (unreadable) form
  * @param time of the last request that it stands for, nanoseconds since 1970
  */
 record SpanRecord(Found position, long tenant, String target, String actor, String operation, String path,

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Verifies a span of the log as specified in docs/verify.md, section "Spans": it contains every entry from its first to
- * its last, and all their access records. Stateless and thread-safe.
+ * Verifies a span, a proof of a range of log entries: it contains every entry from its first to its last, and all their
+ * access records. Specified in docs/verify.md, section "Spans". Stateless and thread-safe.
  */
 public final class SpanVerifier {
 
@@ -81,12 +81,14 @@ public final class SpanVerifier {
     for (AuditSpan.Entry entry : read.entries()) {
       leaves.put(first - 1 + leaves.size(), Sha256.of(new byte[]{0}, entry.entry()));
     }
+    // beside() holds the hashes of the subtrees that contain none of these entries.
     Deque<byte[]> siblings = new ArrayDeque<>(read.beside());
     byte[] root = Subtrees.root(leaves, 0, head.size(), siblings);
     if (!siblings.isEmpty() || !Arrays.equals(root, head.root())) {
       throw new UnprovenException("the entries in this span do not match the log: one is missing or was modified");
     }
     EntryClaims claims = new EntryClaims(false);
+    // Supporting entries are outside the range: they prove a removal of records, or the name of a tenant.
     for (AuditSpan.Support support : read.support()) {
       StoredEntry stored = StoredEntry.read(support.entry());
       if (!head.includes(support.entry(), stored.sequence() - 1, support.inclusion())) {

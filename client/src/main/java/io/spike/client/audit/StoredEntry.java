@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * An entry parsed from its stored bytes in a proof; see docs/verify.md, section "Entry".
+ * A log entry parsed from its stored bytes in a proof; see docs/verify.md, section "Entry".
  *
  * @param sequence its sequence number
  * @param previous the sequence number of the previous entry with the same subject; 0 if none
@@ -14,8 +14,8 @@ import java.util.Map;
  * @param kind the kind's code
  * @param time log time, nanoseconds since 1970
  * @param version the secret version written; 0 for none
- * @param commitments 32 bytes each, by payload number
- * @param subject the subject's code
+ * @param commitments the salted hash of each payload, 32 bytes, by payload number
+ * @param subject the code of what the entry is about, such as a secret or a tenant
  * @param stored the complete stored bytes
  */
 record StoredEntry(long sequence, long previous, long tenant, int kind, long time, long version,
@@ -24,7 +24,7 @@ record StoredEntry(long sequence, long previous, long tenant, int kind, long tim
   private static final int FORMAT = 1;
   private static final int COMMITMENT = 32;
 
-  /** A new buffer over its facts. */
+  /** A new buffer over the event data that follows the header, called facts in docs/verify.md. */
   ByteBuffer facts() {
     int start = Short.toUnsignedInt(stored.getShort(2)) + 4;
     return stored.slice(start, stored.limit() - start);

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A verified, signed tree head. Immutable.
+ * A verified checkpoint of the log's Merkle tree: its size and root hash, as signed by the log's key. Immutable.
  *
  * @param size the number of entries it covers, at least 1
  * @param root the Merkle root, 32 bytes, not copied
