@@ -11,7 +11,10 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
-/** Writes the Java source of the codecs. Each is its own class, so a process loads only those that it uses. */
+/**
+ * Writes the Java source of the JSON codecs for the API's records. Each is its own class, so a process loads only those
+ * that it uses.
+ */
 final class CodecWriter {
 
   static final String PACKAGE = "io.spike.api.wire";

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One Nexus or Keeper process of a development cluster, which may be started and stopped many times. Thread-safe. */
+/**
+ * One server process (a Nexus store node, or a Keeper of a root key shard) of a development cluster, which may be
+ * started and stopped many times. Thread-safe.
+ */
 final class Child {
 
   private static final Duration GRACE = Duration.ofSeconds(15);

@@ -7,7 +7,7 @@ import io.spike.cli.line.Parsed;
 import java.io.IOException;
 import java.io.PrintWriter;
 
-/** {@code spike dev add}: starts another Nexus node, which does not vote until an operator adds it. */
+/** {@code spike dev add}: starts another Nexus (secret store) node, which does not vote until an operator adds it. */
 record DevAdd() implements DevVerb {
 
   @Override

@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Bootstraps a development cluster like {@code spike bootstrap}, but in this process. */
+/**
+ * Generates and distributes the root key of a development cluster like {@code spike bootstrap}, but in this process.
+ */
 final class DevBootstrap {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);

@@ -25,7 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A development cluster: the Workload API in this process, and Keepers and Nexus nodes in separate processes.
+ * A development cluster: the SPIFFE Workload API in this process, and in separate processes the Nexus nodes, which
+ * store the secrets, and the Keepers, which hold the shards of the root key.
  *
  * <p>{@link #run} is for the main thread; the rest is thread-safe and serves {@link DevRequests}.
  */

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Issues the identities of a development cluster. Its processes are attested by PID; any other process that can open
- * the main socket, which only the owner can, is a superuser pilot. The CA exists only in this process. Thread-safe.
+ * Issues the SPIFFE identities of a development cluster. Its processes are attested by PID; any other process that can
+ * open the main socket, which only the owner can, is a superuser. The CA exists only in this process. Thread-safe.
  */
 final class DevIdentities implements AutoCloseable {
 

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the Keepers' shards in a file, so that a development cluster can unseal after all Keepers were stopped.
- * Production has no such file. Thread-safe.
+ * Stores the root key shards that the Keeper servers hold in a file, so that a development cluster can unseal after all
+ * Keepers were stopped. Production has no such file. Thread-safe.
  */
 final class DevRecovery implements AutoCloseable {
 

@@ -23,7 +23,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
-/** The requests from which a node's method profiles are recorded: the common ones of both APIs. */
+/**
+ * Sends the requests from which the JVM's AOT cache records a node's method profiles: the common ones of the native API
+ * and the Vault-compatible API.
+ */
 final class TrainingLoad {
 
   private static final int CLIENTS = 8;

@@ -23,7 +23,10 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS clients for servers that have no SPIFFE identity: Vault, S3, audit sinks and witnesses. Error messages name the file. */
+/**
+ * TLS clients for servers that have no SPIFFE identity: Vault, S3, audit sinks and transparency log witnesses. Error
+ * messages name the file.
+ */
 public final class ExternalTls {
 
   /** Where distributions keep their CA bundle: Debian and Alpine, Red Hat, SUSE, others. */

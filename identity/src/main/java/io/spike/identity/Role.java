@@ -1,6 +1,9 @@
 package io.spike.identity;
 
-/** The built-in roles, each with the variable that holds its trust roots. */
+/**
+ * The built-in roles, each with the environment variable that holds its trust roots: the SPIFFE ID prefixes under which
+ * the role's path is recognized.
+ */
 public enum Role {
   /** The secret store. */
   NEXUS("SPIKE_TRUST_ROOT_NEXUS", "/spike/nexus"),

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * Maps SPIFFE IDs to built-in roles. An ID has a role if it is the role's ID under a configured trust root, or is below
  * it by whole segments ({@code .../nexus/pod-0} matches, {@code .../nexus2} does not). Immutable.
  *
- * <p>The variables are SPIKE's. As in SPIKE, a role's roots do not inherit from {@code SPIKE_TRUST_ROOT}, which is the
- * trust domain for bare paths such as {@code tenant/pepsi}.
+ * <p>The variables are those of the original SPIKE (Go), which calls its administration CLI Pilot. As in SPIKE, a
+ * role's roots do not inherit from {@code SPIKE_TRUST_ROOT}, which is the trust domain for bare paths such as
+ * {@code tenant/pepsi}.
  */
 public final class Roles {
 
@@ -23,7 +24,7 @@ public final class Roles {
   /** The trust root of every role that is not configured. */
   public static final String DEFAULT_TRUST_ROOT = "spike.ist";
 
-  /** The path under a pilot trust root for scoped IDs; the rest of the path is the scope. */
+  /** The path of the IDs whose permissions are limited to a scope; the rest of the path is that scope. */
   public static final String SCOPES = "/spike/pilot/scope/tenants";
 
   /** An ID, and the role that it has. */
@@ -142,7 +143,7 @@ public final class Roles {
     return has(id, Role.BOOTSTRAP);
   }
 
-  /** Whether {@code id} is a superuser pilot. */
+  /** Whether {@code id} is a superuser. */
   public boolean isSuperuser(SpiffeId id) {
     return has(id, Role.SUPERUSER);
   }

@@ -69,7 +69,10 @@ public final class Tls {
         new String[]{"TLSv1.3"});
   }
 
-  /** Also allows TLS 1.2 with forward-secret AEAD suites, which some third-party clients need. */
+  /**
+   * Parameters for ports that accept clients without an SVID. Also allows TLS 1.2 with forward-secret AEAD suites,
+   * which some third-party clients need.
+   */
   public static SSLParameters parametersForStrangers() {
     SSLParameters ours = parameters();
     List<String> suites = new ArrayList<>(List.of(ours.getCipherSuites()));

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The root of built-in identities: a trust domain and, if the domain is shared, a path in it.
+ * The SPIFFE ID prefix under which the built-in roles' IDs are found: a trust domain and, if the domain is shared, a
+ * path in it.
  *
  * @param trustDomain as in {@link SpiffeId}
  * @param path empty, or as in {@link SpiffeId}

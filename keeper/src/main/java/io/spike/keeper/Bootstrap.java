@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Implements {@code spike bootstrap}, run once per cluster: generates the root key, gives each Keeper its shard and
- * verifies that Nexus holds the key. The key leaves this process only as shards, and is always wiped at the end.
+ * Implements {@code spike bootstrap}, run once per cluster: generates the root key, gives each Keeper (a server that
+ * holds one Shamir shard of it) its shard and verifies that Nexus (the secret store server) holds the key. The key
+ * leaves this process only as shards, and is always wiped at the end.
  *
  * <p>Keepers are contacted one at a time in the configured order, and each refuses to replace a different shard. The
  * first Keeper therefore arbitrates between concurrent runs: one continues, and the other fails without changing

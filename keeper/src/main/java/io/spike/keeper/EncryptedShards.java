@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists a Keeper's shards across a power loss, encrypted by a program that the operator chooses. {@code PROGRAM seal
- * FILE} receives them on standard input and {@code PROGRAM open FILE} returns them on standard output. The plaintext
- * exists only in memory and in that pipe. Thread-safe; runs the program once at a time.
+ * Persists the root key shards that a Keeper holds across a power loss, encrypted by a program that the operator
+ * chooses. {@code PROGRAM seal FILE} receives them on standard input and {@code PROGRAM open FILE} returns them on
+ * standard output. The plaintext exists only in memory and in that pipe. Thread-safe; runs the program once at a time.
  */
 final class EncryptedShards implements AutoCloseable {
 

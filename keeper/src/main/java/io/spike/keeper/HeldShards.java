@@ -9,7 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Keeper's shards, held only in locked memory, and the rules for replacing them. Thread-safe.
+ * The Shamir shards of the root key that one Keeper holds in locked memory, and the rules for replacing them. Nexus,
+ * the secret store server, fetches them to unseal; a root epoch is a version of the root key. Thread-safe.
  *
  * <p>SPIKE's Keeper lets anyone overwrite its shard, so a second bootstrap destroys the first one's key. Here Nexus may
  * always replace a shard, since it verifies shards against commitments. Bootstrap may fill an empty Keeper, and may

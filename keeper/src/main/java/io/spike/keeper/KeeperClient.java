@@ -24,10 +24,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A client for a cluster's Keepers, both ours and SPIKE's (Go). A Keeper is identified by its 1-based position in the
- * configured list, which is also its shard index. Only servers with the Keeper role are accepted. Shards are never put
- * in a {@code String} and our arrays are wiped, but the JDK's HTTP and TLS buffers keep them until collected.
- * Thread-safe; calls block.
+ * A client for a cluster's Keepers, the servers that each hold one Shamir shard of the root key; it supports ours and
+ * those of the original SPIKE (Go). A root epoch is a version of the root key. A Keeper is identified by its 1-based
+ * position in the configured list, which is also its shard index. Only servers with the Keeper role are accepted.
+ * Shards are never put in a {@code String} and our arrays are wiped, but the JDK's HTTP and TLS buffers keep them until
+ * collected. Thread-safe; calls block.
  */
 public final class KeeperClient implements AutoCloseable {
 

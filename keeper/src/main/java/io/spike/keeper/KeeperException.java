@@ -2,7 +2,10 @@ package io.spike.keeper;
 
 import java.io.IOException;
 
-/** A request to a Keeper failed. The message is one sentence that names its address. */
+/**
+ * A request to a Keeper (a server that holds a root key shard) failed. The message is one sentence that names its
+ * address.
+ */
 public final class KeeperException extends IOException {
 
   private static final long serialVersionUID = 1;

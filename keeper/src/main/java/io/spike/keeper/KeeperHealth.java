@@ -15,9 +15,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * A Keeper's probe routes. {@code GET /health} always returns 200 and reports whether it holds a shard. {@code GET
- * /ready} returns 503 unless it holds the current shard; the mTLS port serves regardless, so that it can receive one.
- * {@code GET /metrics} reports its identity's expiry and dropped audit stream lines in Prometheus format.
+ * The probe routes of a Keeper, the server that holds one shard of the root key. {@code GET /health} always returns 200
+ * and reports whether it holds a shard. {@code GET /ready} returns 503 unless it holds the current shard; the mTLS port
+ * serves regardless, so that it can receive one. {@code GET /metrics} reports its identity's expiry and dropped audit
+ * stream lines in Prometheus format.
  */
 final class KeeperHealth extends Handler.Abstract.NonBlocking {
 

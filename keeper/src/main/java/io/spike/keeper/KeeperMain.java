@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/** The entry point of {@code spike keeper}. */
+/** The entry point of {@code spike keeper}, the server that holds one Shamir shard of the root key. */
 public final class KeeperMain extends ServerProcess<KeeperSettings> {
 
   private KeeperMain() {

@@ -4,7 +4,7 @@ import io.spike.api.KeeperState;
 import java.net.URI;
 
 /**
- * One Keeper's state, for status and logs.
+ * Whether one Keeper holds its shard of the root key, for status and logs.
  *
  * @param index its position in the configured list, from 1
  * @param address its https URL

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 
-/** The latest report of each Keeper. Logs a Keeper's state only when it changes. Thread-safe. */
+/**
+ * The latest state of each Keeper: whether it holds its shard of the root key. Logs a Keeper's state only when it
+ * changes. Thread-safe.
+ */
 final class KeeperReports {
 
   private final Logger log;

@@ -11,7 +11,8 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running Keeper. It holds its shard in memory and knows neither its index nor the other Keepers. Only Nexus and
+ * A running Keeper: a server that holds one Shamir shard of the root key, so that Nexus (the secret store server) can
+ * unseal automatically. It keeps the shard in memory and knows neither its index nor the other Keepers. Only Nexus and
  * Bootstrap IDs can complete the handshake, and every request is checked again. Thread-safe.
  */
 public final class KeeperServer implements AutoCloseable {

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a Keeper process. Immutable.
+ * The settings of a Keeper, the server that holds one shard of the root key. Immutable.
  *
  * @param listen where the two routes are served
  * @param health where {@code GET /health} is served over plain HTTP; null to disable

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The two requests that Bootstrap sends to Nexus nodes. Blocking. */
+/**
+ * Checks, during bootstrap, whether the Nexus nodes (the secret store servers) are initialized and hold the new root
+ * key. Blocking.
+ */
 final class NexusProbe implements AutoCloseable {
 
   /** The cluster's state according to the nodes that respond. */

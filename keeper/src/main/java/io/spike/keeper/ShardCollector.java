@@ -21,7 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconstructs the root key from the Keepers, so that a node can unseal automatically.
+ * Reconstructs the root key from the Shamir shards that the Keeper servers hold, so that a node can unseal
+ * automatically. A share set is one splitting of the key, a commitment is a stored hash that identifies one of its
+ * shards, and a root epoch is a version of the key.
  *
  * <p>If the share set is known, a shard gets the index of the commitment that it matches, whichever Keeper sent it; one
  * that matches none is reported and ignored. During a root key rotation there are two share sets, and either yields a

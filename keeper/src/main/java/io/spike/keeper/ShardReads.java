@@ -8,7 +8,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 
-/** Queries all Keepers concurrently, so that a slow one does not use up the others' timeouts. */
+/**
+ * Reads root key shards from the Keeper servers. Concurrent reads keep a slow one from using up the others' timeouts.
+ */
 final class ShardReads {
 
   /** One Keeper's response. */

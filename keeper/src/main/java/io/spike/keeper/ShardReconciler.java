@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's periodic task for the Keepers: gives each its shard, reads it back and keeps monitoring it. A Keeper's
- * state is always determined by checking the shard that it returns against the commitment. Thread-safe; one pass at a
- * time.
+ * The leader's periodic task that gives each Keeper server its Shamir shard of the root key, reads it back and keeps
+ * monitoring it. The returned shard is always checked against its commitment, a stored hash. A share set is one
+ * splitting of the key. Thread-safe; one pass at a time.
  *
  * <p>While a new share set is distributed alongside an old one, each Keeper must hold a shard of both. Keepers are
  * updated one at a time, so that enough of them always hold shards of one share set. A Keeper with a single slot, such

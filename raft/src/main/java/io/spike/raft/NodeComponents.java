@@ -84,7 +84,7 @@ import org.slf4j.LoggerFactory;
 /** Creates, starts and stops the components behind a {@link RaftNode}, in the order that they require. Thread-safe. */
 final class NodeComponents {
 
-  /** Operators know the node's messages under the facade's name. */
+  /** Logs under the name of {@link RaftNode}, which operators know. */
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final Duration TRANSFER_ON_CLOSE = Duration.ofSeconds(3);
 

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** Access to a node's Raft log and snapshot files, for erasing data from them. Thread-safe. */
+/** Operations on a node's Raft log and snapshot files, used to erase destroyed secret values from disk. Thread-safe. */
 public final class RaftFiles {
 
   private final RaftSettings settings;
@@ -51,9 +51,9 @@ public final class RaftFiles {
   }
 
   /**
-   * Whether this node received files from another node, which may still hold data that this node had erased. 0 if not;
-   * otherwise a number that changes whenever more files arrive. Persists across restarts until {@link
-   * #inheritanceErased}; never blocks.
+   * Identifies the latest transfer of files from another node, which may still hold data that this node had erased. 0
+   * if there was none; the number changes whenever more files arrive. Persists across restarts until
+   * {@link #inheritanceErased}; never blocks.
    */
   public long lastInheritance() {
     return inheritance.newest();

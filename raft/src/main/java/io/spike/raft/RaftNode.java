@@ -50,7 +50,8 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a Raft group that replicates a {@link Replica}. Thread-safe.
+ * One node of a Raft group that replicates a state machine, the {@link Replica}. A proposal is one encoded write
+ * request. Thread-safe.
  *
  * <p>Callbacks on this class's futures must not block: they may run on a peer connection's thread, or ahead of other
  * waiting callers. They never run on Ratis' apply thread.
@@ -163,8 +164,9 @@ public final class RaftNode implements AutoCloseable {
   }
 
   /**
-   * Completes, with the reason, if this node has no data and meets a node of another history that has. It then refuses all peers, and
-   * its owner must close it and start it again through {@link Recovery}. Callbacks may block.
+   * Completes, with the reason, if this node has no data and meets a node that has data from a separately founded
+   * cluster (another history). It then refuses all peers, and its owner must close it and start it again through
+   * {@link Recovery}. Callbacks may block.
    */
   public CompletableFuture<String> gaveWay() {
     return components.histories.gaveWay();

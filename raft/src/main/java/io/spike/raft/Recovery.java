@@ -36,10 +36,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Automatically repairs a node's files so that it can start.
  *
- * <p>Corrupt Raft files or a fence mean that this node may have lost its vote or acknowledged entries. It asks the
- * leader to replace it, and quarantines its files only once the leader consents. A corrupt store with intact Raft files
- * loses neither: {@link StoreRebuild} replaces it with a snapshot. Both happen before the node listens, so it appears
- * to be down until it is healthy.
+ * <p>Corrupt Raft files or a fence (a marker file that bars the node from using its data) mean that this node may have
+ * lost its vote or acknowledged entries. It asks the leader to replace it, and quarantines its files only once the
+ * leader consents. A corrupt store with intact Raft files loses neither: {@link StoreRebuild} replaces it with a
+ * snapshot. Both happen before the node listens, so it appears to be down until it is healthy.
  */
 public final class Recovery {
 
@@ -52,7 +52,7 @@ public final class Recovery {
   private final Predicate<SpiffeId> peers;
 
   /**
-   * Does nothing yet.
+   * Touches no file until {@link #open} is called.
    *
    * @param identity for mTLS with the peers, which provide consent and snapshots
    * @param peers which SPIFFE IDs are nodes of this cluster
@@ -163,7 +163,7 @@ public final class Recovery {
     new HistoryFile(directory.group()).write(new HistoryFile.Content(approval.history(), false));
   }
 
-  /** Whether this node gave way in its last run, and its files confirm that it has no data. */
+  /** Whether this node decided in its last run to rejoin another group, and its files confirm that it has no data. */
   private boolean mustDiscard(NodeDirectory directory, Replica replica) throws IOException {
     Marker discard = Marker.discard(settings);
     if (discard.reason().isEmpty()) {

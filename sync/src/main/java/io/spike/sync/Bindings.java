@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Maps between paths and Secrets. A namespace receives only the secrets of the tenant that it is bound to. */
+/**
+ * Maps between secret paths in SPIKE and Kubernetes Secrets. A namespace receives only the secrets of the tenant that
+ * it is bound to.
+ */
 record Bindings(String cluster, Map<String, String> tenantByNamespace) {
 
   /** Parses {@code namespace=tenant} pairs; throws {@link IllegalArgumentException} naming the invalid one. */

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** One term of leadership: turns changes in SPIKE and in Kubernetes into work for the {@link Reconciler}. */
+/**
+ * The controller that copies SPIKE secrets to Kubernetes Secrets during one term of leadership. Turns changes in SPIKE
+ * and in Kubernetes into work for the {@link Reconciler}.
+ */
 final class Controller implements AutoCloseable {
 
   // Each limit is below the next, so that one blocked namespace or tenant leaves room for the others.

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads and writes Secrets. An update or delete fails with 409 if the Secret has changed since it was read. */
+/**
+ * Reads and writes the Kubernetes Secrets that are copies of SPIKE secrets. An update or delete fails with 409 if the
+ * Secret has changed since it was read.
+ */
 final class Copies {
 
   private static final Logger LOG = LoggerFactory.getLogger(Copies.class);

@@ -21,7 +21,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How a source is represented as a Secret, and the labels and annotations by which the controller recognizes its copies. */
+/**
+ * How a SPIKE secret (the source) is represented as a Kubernetes Secret (the copy), and the labels and annotations by
+ * which the controller recognizes its copies.
+ */
 final class CopyFormat {
 
   static final String MANAGER = "spike-sync";

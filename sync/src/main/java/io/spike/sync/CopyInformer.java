@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches the copies in one namespace. It keeps only their names and resource versions. Thread-safe. */
+/**
+ * Watches the Kubernetes Secrets in one namespace that are copies of SPIKE secrets. It keeps only their names and
+ * resource versions. Thread-safe.
+ */
 final class CopyInformer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CopyInformer.class);

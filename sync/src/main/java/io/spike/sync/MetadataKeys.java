@@ -4,7 +4,10 @@ import io.spike.api.KubernetesNames;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The keys of the labels and annotations that tenants may set on copies. A pattern that ends in {@code *} matches a prefix. */
+/**
+ * The keys of the labels and annotations that tenants may set on synced Kubernetes Secrets. A pattern that ends in
+ * {@code *} matches a prefix.
+ */
 record MetadataKeys(List<String> patterns) {
 
   /** Parses comma-separated patterns; throws {@link IllegalArgumentException} naming the invalid one. */

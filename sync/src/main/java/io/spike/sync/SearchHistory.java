@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Compares each search of one tenant with the previous one. Not thread-safe. */
+/**
+ * Finds changed secrets by comparing each periodic listing of a tenant's SPIKE secrets with the previous one. Not
+ * thread-safe.
+ */
 final class SearchHistory {
 
   private final Bindings bindings;

@@ -11,8 +11,8 @@ import io.spike.client.SpikeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads of one path. A null result is positive evidence that the path must have no copy; every other failure throws
- * {@link SpikeException}.
+ * Linearizable reads of the SPIKE secrets that are synced to Kubernetes. A null result proves that the path must have
+ * no Kubernetes Secret; every other failure throws {@link SpikeException}.
  */
 final class SourceReader {
 

@@ -1,6 +1,6 @@
 package io.spike.sync;
 
-/** A Secret cannot be reconciled. The message contains no value. */
+/** A SPIKE secret (the source) cannot be copied to its Kubernetes Secret. The message contains no secret value. */
 final class SyncException extends RuntimeException {
 
   /** The reason in Events and metrics. */

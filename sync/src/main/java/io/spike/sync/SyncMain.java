@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 
-/** The entry point of {@code spike sync}. */
+/** The entry point of {@code spike sync}, the controller that copies SPIKE secrets to Kubernetes Secrets. */
 public final class SyncMain extends ServerProcess<SyncSettings> {
 
   private SyncMain() {

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/** The controller's metrics. Labels name namespaces and tenants, never secrets. */
+/**
+ * The metrics of the controller that syncs secrets to Kubernetes. Labels name namespaces and tenants, never secrets.
+ */
 final class SyncMetrics {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();

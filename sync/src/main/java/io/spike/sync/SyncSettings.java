@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of the controller.
+ * The settings of the controller that copies SPIKE secrets to Kubernetes Secrets.
  *
  * @param health null to disable
  * @param namespace of the Lease

@@ -1,6 +1,6 @@
 package io.spike.sync;
 
-/** The namespace and name of a Secret. */
+/** The namespace and name of a Kubernetes Secret. */
 record Target(String namespace, String name) {
 
   @Override

@@ -30,7 +30,7 @@ public final class DevSocket implements AutoCloseable {
     return "unix://" + path;
   }
 
-  /** Pauses or resumes sending on open streams; for tests. */
+  /** Pauses ({@code true}) or resumes sending on open streams; for tests. */
   public void stall(boolean on) {
     service.forEachStream(stream -> stream.stall(on));
   }

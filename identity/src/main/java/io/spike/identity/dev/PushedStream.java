@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One open stream. Sends the complete state immediately, at every half-life and on every change. Runs entirely on the
- * authority's thread, because an observer is not thread-safe.
+ * One open stream of the development Workload API. Sends the caller's SVIDs or bundles immediately, at half of each
+ * SVID lifetime and on every change. Runs entirely on the authority's thread, because an observer is not thread-safe.
  */
 final class PushedStream<T> {
 

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Header blocks (RFC 7541) without a dynamic table: our SETTINGS forbid the peer to use one, and we write literals only.
- * So blocks are independent of each other, and nothing here has state.
+ * Encodes and decodes HTTP/2 header blocks (RFC 7541) without a dynamic table: our SETTINGS forbid the peer to use one,
+ * and we write literals only. So blocks are independent of each other, and nothing here has state.
  */
 final class Hpack {
 

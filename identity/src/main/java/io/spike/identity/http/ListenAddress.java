@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 
-/** Go's listen form, as SPIKE's variables hold it: {@code :port}, {@code host:port}, {@code [ipv6]:port}, a bare port. */
+/** Parses listen addresses in Go's notation: {@code :port}, {@code host:port}, {@code [ipv6]:port}, a bare port. */
 public final class ListenAddress {
 
   private static final int MAX_PORT = 65_535;

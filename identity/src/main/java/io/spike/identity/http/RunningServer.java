@@ -16,7 +16,10 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What both servers share: threads, limits, the error for a port in use, and graceful shutdown. */
+/**
+ * The Jetty setup that the mTLS server and the plaintext server share: threads, limits, the error for a port in use,
+ * and graceful shutdown.
+ */
 final class RunningServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);

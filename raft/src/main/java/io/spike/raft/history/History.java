@@ -5,12 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Identifies the Raft log that a node belongs to. Raft compares logs by term and index only, which is not enough once nodes with
- * lost disks have formed a second group from the same settings.
+ * Identifies the Raft log that a node belongs to, much like etcd's cluster ID. Raft compares logs by term and index
+ * only, which is not enough once nodes with lost disks have formed a second group from the same settings.
  *
  * @param token random; chosen by each leader of a group that has no data, and fixed from the first proposal on. Empty if the data
  *     came from a version without histories
- * @param origin the replica's {@link io.spike.store.log.Replica#origin}; empty until it is known
+ * @param origin identifies the initialization or restore that the log began with, see
+ *     {@link io.spike.store.log.Replica#origin}; empty until it is known
  * @param hasData whether the group has committed a proposal, which it may have acknowledged
  */
 public record History(String token, String origin, boolean hasData) {

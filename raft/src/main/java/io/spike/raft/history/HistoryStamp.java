@@ -7,8 +7,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the sender's history in Ratis' requests. Ratis has no extension point for headers, so it is a protobuf field that Ratis
- * does not define, which older versions ignore.
+ * Carries the sender's {@link History} (the ID of its Raft log) in Ratis' requests. Ratis has no extension point for
+ * headers, so it is a protobuf field that Ratis does not define, which older versions ignore.
  */
 public final class HistoryStamp {
 

@@ -9,8 +9,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of a running node, and the rules by which it changes. Every change is on disk before the node acts on it.
- * Thread-safe.
+ * Holds a running node's {@link History}, the ID that tells its Raft log from that of a separately founded cluster, and
+ * the rules by which it changes. Every change is on disk before the node acts on it. Thread-safe.
  */
 public final class LocalHistory {
 

@@ -3,7 +3,9 @@ package io.spike.raft.history;
 import io.spike.store.log.BatchFrame;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/** Tells Raft entries with data from those that any group writes: configurations and empty batches. */
+/**
+ * Distinguishes Raft entries that contain writes from those that any group writes: configurations and empty batches.
+ */
 public final class LogEntries {
 
   private LogEntries() {}

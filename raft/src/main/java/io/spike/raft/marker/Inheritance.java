@@ -4,8 +4,8 @@ import io.spike.raft.model.RaftSettings;
 import java.io.IOException;
 
 /**
- * Tracks whether this node received files from another node. That node may not yet have erased what this one had, so
- * this node must repeat its erasure. Thread-safe.
+ * Tracks whether this node received snapshot or log files from another node. They may still contain destroyed secret
+ * values that this node had already erased from disk, so it must erase them again. Thread-safe.
  *
  * <p>A {@link Marker} persists this across restarts. It is written before the first received byte.
  */

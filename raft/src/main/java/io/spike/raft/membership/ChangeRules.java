@@ -52,7 +52,7 @@ final class ChangeRules {
 
   private ChangeRules() {}
 
-  /** Whether the requester may discard its data and return as a new generation. */
+  /** Whether the requester may discard its data and return as a new generation: the same name with a new Raft ID. */
   static Optional<String> checkDiscard(PeerName requester, View view) {
     Optional<String> refusal = checkRequester(requester, view);
     if (refusal.isPresent()) {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Detects that a node which started alone, with an empty directory and no peer to ask, had actually lost its directory,
  * including a vote and a log that other nodes rely on. Those nodes contact it; once their leader does, it must exit and
- * return as a new generation. Thread-safe.
+ * return as a new generation (the same name with a new Raft ID). Thread-safe.
  *
  * <p>A {@link Marker} persists across restarts that it started alone. It is removed once another node has joined this
  * one.

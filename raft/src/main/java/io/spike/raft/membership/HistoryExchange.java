@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's history with its peers' every second. A node without data gives way to one that has some; two nodes with
- * different data both keep it and report the conflict. Thread-safe.
+ * Detects nodes of separately founded clusters by comparing this node's {@link History} (the ID of its Raft log) with
+ * its peers' every second. A node without data restarts to join one that has some; two nodes with different data both
+ * keep it and report the conflict. Thread-safe.
  */
 public final class HistoryExchange {
 
@@ -62,7 +63,7 @@ public final class HistoryExchange {
     this.executor = executor;
   }
 
-  /** Completes with the reason once this node has given way, and must restart to join the other group. */
+  /** Completes with the reason once this node has left its empty group, and must restart to join the other group. */
   public CompletableFuture<String> gaveWay() {
     return gaveWay.copy();
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Collects current self-reports from all members. Thread-safe. */
+/** Collects the current status (role, term, applied index and clock) of all cluster members. Thread-safe. */
 public final class MemberReports {
 
   private final Members members;

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles requests from nodes that have no data or must not use their data. The leader decides by {@link ChangeRules};
- * every node remembers the requesters, so that a waiting node shows in any node's status. Thread-safe.
+ * Handles requests from nodes that lost their data, or must not use it, to rejoin as a new generation: the same name
+ * with a new Raft ID. The leader decides by {@link ChangeRules}; every node remembers the requesters, so that a waiting
+ * node shows in any node's status. Thread-safe.
  *
  * <p>Consent is not persisted. It means that the group can do without the requester's data, which stays true as long as
  * the requester's ID is not used again. The log records the membership change once the requester returns.

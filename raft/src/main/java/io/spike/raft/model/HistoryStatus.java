@@ -3,7 +3,8 @@ package io.spike.raft.model;
 import java.util.List;
 
 /**
- * How a node's data relates to that of its peers.
+ * Whether a node's cluster has data, and whether it conflicts with a peer whose Raft log belongs to a separately
+ * founded cluster (another history).
  *
  * @param initialized whether this node's group is known to be initialized, even if its replica has applied nothing yet
  * @param hasData whether the group has committed any proposal; true before {@code initialized} during a restore

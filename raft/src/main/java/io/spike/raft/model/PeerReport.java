@@ -1,7 +1,7 @@
 package io.spike.raft.model;
 
 /**
- * A member's report about itself, or the absence of one.
+ * The status that a cluster member reported about itself, or a placeholder if it was unreachable.
  *
  * @param id the member's name
  * @param reachable whether it responded in time; if not, the following fields are meaningless
@@ -21,7 +21,7 @@ public record PeerReport(String id, boolean reachable, int generation, Role role
     return new PeerReport(id, false, -1, Role.CLOSED, -1, -1, 0, 0, new byte[0], waiting);
   }
 
-  /** Omits the facts. */
+  /** Omits the opaque status bytes. */
   @Override
   public String toString() {
     return reachable

@@ -5,7 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A replica's files before it runs: what {@code Recovery} needs to open or replace them.
+ * The on-disk files of the replicated state machine, as startup recovery needs them: it opens, verifies or replaces
+ * them.
  *
  * @param <R> the type that the files are opened as
  */

@@ -37,7 +37,7 @@ public final class UnavailableException extends Exception {
     this.outcomeUnknown = outcomeUnknown;
   }
 
-  /** Derives from {@code reason} whether the request may have taken effect. */
+  /** For a request that definitely had no effect. */
   public UnavailableException(Reason reason, String message) {
     this(reason, false, message);
   }

@@ -35,7 +35,7 @@ public final class MachineEvents implements ReplicaStateMachine.Events {
   private final Executor executor;
 
   /**
-   * The group and the watch are supplied lazily, since Ratis needs its state machine before either exists.
+   * The group and the self-check are supplied lazily, since Ratis needs its state machine before either exists.
    *
    * @param directory this node's Raft directory, for messages
    * @param closing whether this node is shutting down deliberately

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A request to the leader from a node that must not, or does not yet, participate. Wire format: i32 generation, u8
- * length of the name, name, reason, both UTF-8.
+ * A node's request to the leader to join the cluster, or to be replaced because its data is lost or corrupt. Wire
+ * format: i32 generation, u8 length of the name, name, reason, both UTF-8.
  *
  * @param node the node to be replaced or admitted
  * @param reason one sentence that names the file

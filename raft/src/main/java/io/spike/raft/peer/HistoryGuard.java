@@ -13,7 +13,10 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects Ratis requests from another history before Ratis compares their terms and indexes with its own. Thread-safe. */
+/**
+ * Rejects Ratis requests from a separately founded cluster (one with another {@link History}) before Ratis compares
+ * their terms and indexes with its own. Thread-safe.
+ */
 final class HistoryGuard extends RaftRequestGuard {
 
   private final LocalHistory history;

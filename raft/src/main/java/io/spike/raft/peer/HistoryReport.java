@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What nodes tell each other with {@link PeerRpc.Kind#HISTORY}. Wire format: UTF-8 lines with the name, the history, {@code leader} or
- * {@code other}, and then each member's name and address.
+ * The message in which nodes exchange the IDs of their Raft logs ({@link PeerRpc.Kind#HISTORY}), to detect separately
+ * founded clusters. Wire format: UTF-8 lines with the name, the history, {@code leader} or {@code other}, and then each
+ * member's name and address.
  *
  * @param leads whether the node is the leader of its group
  * @param members its group's members, so that a node without data knows whom to ask

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The server side of {@link PeerClient}. Thread-safe. */
+/**
+ * Serves the node-to-node RPC stream that {@link PeerClient} opens, and passes each request to a handler. Thread-safe.
+ */
 public final class PeerService {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);

@@ -4,8 +4,8 @@ import io.spike.raft.model.Role;
 import java.nio.ByteBuffer;
 
 /**
- * A node's response to a term request. Wire format: i32 generation, u64 term, u8 role, u64 applied, u64 clock, then its
- * facts.
+ * A node's Raft status, sent in response to a peer's request for its term. Wire format: i32 generation, u64 term, u8
+ * role, u64 applied, u64 clock, then the status bytes.
  *
  * @param generation how often the node was replaced; an earlier generation's acknowledgements do not count for a later
  *     one

@@ -29,8 +29,10 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 
-/** Wraps Ratis' gRPC services so that connections resolve nodes by name through our {@link AddressBook}, and election
- * requests state this node's history. */
+/**
+ * Wraps Ratis' gRPC services so that connections resolve nodes by name through our {@link AddressBook}, and election
+ * requests carry the ID of this node's Raft log (its history).
+ */
 final class AddressedServices implements GrpcServices {
 
   /**

@@ -21,7 +21,8 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates the leader's log to one follower, with the leader's history in every request and two workarounds for Ratis 3.3.0.
+ * Replicates the leader's log to one follower, with the ID of the leader's Raft log (its history) in every request and
+ * two workarounds for Ratis 3.3.0.
  *
  * <p>Ratis sends the commit index only with the next entry or heartbeat, so a follower applies the last write of a burst up to a
  * heartbeat interval late, and its reads, forwarded writes and watches wait that long. This appender sends it immediately.

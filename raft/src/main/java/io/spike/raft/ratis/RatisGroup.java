@@ -43,7 +43,10 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-/** A narrow interface to our group on this process's Ratis server. Thread-safe. */
+/**
+ * Wraps the Apache Ratis server of this process, and exposes the state and operations of its one Raft group.
+ * Thread-safe.
+ */
 public final class RatisGroup implements LeaderView, FollowerView {
 
   /** In-process submission has no timeout of its own. */

@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * Drives a {@link Replica} as Ratis' state machine.
  *
  * <p>No exception escapes this class: anything that Ratis would treat as a refusal, or log and ignore, halts the
- * process instead. A refusal is a successful reply. Apply, passed, snapshot and replacement hold {@code gate}, because
- * Ratis calls {@link #pause} from another thread while an entry may be being applied.
+ * process instead. A refusal is a successful reply. Applying an entry, taking a snapshot and installing one hold
+ * {@code lock}, because Ratis calls {@link #pause} from another thread while an entry may be being applied.
  */
 public final class ReplicaStateMachine extends BaseStateMachine {
 
@@ -84,9 +84,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
   private final AtomicLong snapshotsInstalled = new AtomicLong();
   private final Collection<Runnable> applyListeners = new CopyOnWriteArrayList<>();
-  /** Guarded by gate: a snapshot is about to replace the replica. */
+  /** Guarded by lock: a snapshot is about to replace the replica. */
   private boolean paused;
-  /** Guarded by gate. */
+  /** Guarded by lock. */
   private boolean closed;
   private volatile boolean broken;
   private volatile long lastStarted = RaftLog.INVALID_LOG_INDEX;
@@ -354,7 +354,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Call with the gate held. */
+  /** Call with the lock held. */
   private boolean isActive() {
     return !paused && !broken && !closed;
   }

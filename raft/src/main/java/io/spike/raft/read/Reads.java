@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits until the local replica may be read: until it reaches a given index, or the read index from a confirmed round,
- * which on the leader is almost always immediate. Thread-safe.
+ * Delays a read until the local replica has applied a given Raft index or, for a linearizable read, the leader's read
+ * index (Raft's ReadIndex). On the leader that is almost always immediate. Thread-safe.
  */
 public final class Reads {
 

@@ -14,7 +14,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Obtains a leader's approval for a node that must not take part with the files that it has. Blocks; one thread at a time. */
+/**
+ * Obtains the leader's approval for a node with an empty or corrupt directory to join the cluster. The approval names
+ * the node's generation, which makes its Raft ID differ from its predecessor's. Blocks; one thread at a time.
+ */
 public final class Admission {
 
   private static final Logger LOG = LoggerFactory.getLogger(Admission.class);

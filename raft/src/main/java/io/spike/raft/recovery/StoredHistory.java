@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * Determines the history of a node that is not running. Its data overrules its {@link HistoryFile}, which an older version neither
- * wrote nor updated. Changes nothing.
+ * Determines the {@link History} (the ID of the Raft log) of a node that is not running. Its data overrules its
+ * {@link HistoryFile}, which an older version neither wrote nor updated. Changes nothing.
  */
 public final class StoredHistory {
 

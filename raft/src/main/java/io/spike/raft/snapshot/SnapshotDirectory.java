@@ -41,7 +41,10 @@ public final class SnapshotDirectory implements StateMachineStorage {
   private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
   /** A snapshot that a peer has read from within this time is not deleted. */
   private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(60);
-  /** The same during an erasure, which a node may have to finish before it serves. The peer keeps what it has fetched. */
+  /**
+   * The same while destroyed secret values are being erased from disk, which a node may have to finish before it
+   * serves. The peer keeps what it has fetched.
+   */
   private static final long IN_USE_DURING_ERASURE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final Path directory;
@@ -171,7 +174,7 @@ public final class SnapshotDirectory implements StateMachineStorage {
    * The newest snapshot's position, without its files: Ratis sends none, since a node fetches snapshots through our own
    * service. Never touches the disk and never throws. Ratis 3.3.0 calls this on every append, and a follower that gets
    * an exception there counts the append as in progress forever and takes part in no more elections ({@code
-   * StuckFollower}).
+   * StuckFollowerDetector}).
    */
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {

@@ -1,9 +1,10 @@
 package io.spike.raft.write;
 
 /**
- * Decides how many proposals the next Raft entry waits for. Most callers submit their next proposal right after a
- * response, and an entry costs the same with one proposal as with dozens, so a short wait pays off. Each time the
- * callers do not return, the number of entries that skip the wait doubles. Not thread-safe.
+ * Decides how many proposals (write requests) the next Raft entry waits for, like an adaptive {@code linger.ms} in
+ * Kafka. Most callers submit their next proposal right after a response, and an entry costs the same with one proposal
+ * as with dozens, so a short wait pays off. Each time the callers do not return, the number of entries that skip the
+ * wait doubles. Not thread-safe.
  */
 final class BatchLinger {
 

@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches proposals into Raft entries on the leader. One entry is in flight, and everything that arrives meanwhile goes
- * into the next. Thread-safe.
+ * Batches proposals (encoded write requests) into Raft entries on the leader. One entry is in flight, and everything
+ * that arrives meanwhile goes into the next. Thread-safe.
  *
  * <p>An entry costs the same with one proposal as with dozens, so the next entry also lingers for callers that just got
  * a response, as long as they tend to return quickly; see {@link BatchLinger}. A single writer never waits.

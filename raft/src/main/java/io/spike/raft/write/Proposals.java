@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Routes proposals to the current leader. Thread-safe. */
+/** Routes proposals (encoded write requests) to the current leader, with retries. Thread-safe. */
 public final class Proposals {
 
   private final String self;

@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries until success or the deadline. An attempt that failed for lack of a leader, or with an unknown outcome, is
- * retried on the current leader. Retrying a proposal is safe because the store deduplicates it. Thread-safe.
+ * Retries a request until it succeeds or its deadline passes. An attempt that failed for lack of a leader, or with an
+ * unknown outcome, is retried on the current leader. Retrying a proposal is safe because the store deduplicates it.
+ * Thread-safe.
  */
 public final class Submitter {
 
@@ -57,8 +58,8 @@ public final class Submitter {
   }
 
   /**
-   * Fails the runs whose deadline has passed. Called at short intervals, since a timer per run would cost a thread
-   * wakeup each.
+   * Fails the requests whose deadline has passed. Called at short intervals, since a timer per request would cost a
+   * thread wakeup each.
    */
   public void expire() {
     for (Run<?> run : running) {
@@ -68,7 +69,7 @@ public final class Submitter {
     }
   }
 
-  /** Fails all runs, since no response or retry will follow. */
+  /** Fails all requests, since no response or retry will follow. */
   public void close() {
     closed = true;
     running.forEach(Run::closed);
