@@ -9,7 +9,7 @@ import io.spike.client.SpikeClient;
 import java.io.IOException;
 import java.util.function.Supplier;
 
-/** A way to put and get secrets. */
+/** Puts and gets a benchmark's secrets, over plain HTTP requests or through the Java client. */
 interface Access {
 
   /** The only key in the benchmark's secrets. */

@@ -94,7 +94,7 @@ final class BackgroundWriters implements AutoCloseable {
     return List.copyOf(errors);
   }
 
-  /** Discards pauses before the latest acknowledgement. */
+  /** Forgets the stalls before the latest acknowledgement. */
   void resetPauses() {
     // Keep acknowledgements that arrive meanwhile.
     long now = System.nanoTime();

@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The HTTP stack with a no-op handler, sent the same requests as the cluster. Thread-safe. */
+/**
+ * A baseline that shows the cost of HTTP and mTLS alone: a server with a no-op handler gets the same requests as the
+ * cluster. Thread-safe.
+ */
 final class BareSubject implements AutoCloseable {
 
   /** Its key in reports. */

@@ -1,6 +1,6 @@
 package io.spike.bench;
 
-/** The Ratis-only configurations to measure. */
+/** The configurations of plain Apache Ratis, without SPIKE, that write throughput is compared with. */
 enum Baseline {
   /** One Raft entry per proposal. */
   UNBATCHED("baseline", "unbatched Ratis, three servers in one process, no TLS"),

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code spike bench write}, {@code read} and the other scenarios. */
+/**
+ * {@code spike bench write}, {@code read} and the other scenarios: puts one kind of load on a cluster, alternately with
+ * its baselines, and prints throughput and latency.
+ */
 final class BenchCommand extends ReportingVerb {
 
   /** Report key of the disk results. */

@@ -12,7 +12,7 @@ interface Cluster extends AutoCloseable {
   /** The client settings; the identity rotates automatically. */
   ClientSettings settings();
 
-  /** The development cluster's file; empty for other clusters. */
+  /** The file in which {@code spike dev} describes its local cluster; empty for other clusters. */
   Optional<DevFile> dev();
 
   /** Identifies the cluster in the report header. */

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Runs {@code scripts/cold-start.sh} and returns a {@link Report}: each start of {@code spike secret get} and of an
- * empty main class is one round.
+ * Compares the start-up time of {@code spike secret get} with that of an empty Java program, by running
+ * {@code scripts/cold-start.sh}. Each start is one round of the {@link Report}.
  */
 final class ColdStart {
 

@@ -21,12 +21,12 @@ record DevProcesses(DevFile dev) {
     }
   }
 
-  /** Runs {@code spike dev WHAT NAME} and returns the name of the affected node. */
+  /** Runs {@code spike dev COMMAND NAME} and returns the name of the affected node. */
   String run(String command, String name) throws BenchException {
     return request(command, name).getFirst().getLast();
   }
 
-  /** Runs {@code spike dev WHAT} for all Nexus nodes at once. */
+  /** Runs {@code spike dev COMMAND} for all Nexus nodes at once. */
   void runOnAllNodes(String command) throws BenchException, InterruptedException {
     Tasks.runConcurrently(nodes().stream().<Callable<String>>map(node -> () -> run(command, node.name())).toList());
   }

@@ -3,7 +3,7 @@ package io.spike.bench;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The rows of {@code spike bench vault}, in the order measured. */
+/** The workloads with which {@code spike bench vault} compares SPIKE, Vault and etcd, in the order measured. */
 enum KvWorkload {
 
   PUT, GET, SINGLE_PUT, CONNECT;

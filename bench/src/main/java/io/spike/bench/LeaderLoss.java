@@ -23,7 +23,7 @@ record LeaderLoss(int times, boolean planned, Consumer<String> progress) {
   private static final int MAX_CONSECUTIVE_FAILURES = 3;
   private static final int SIGNIFICANT_DIGITS = 3;
 
-  /** The pauses as latencies. */
+  /** Returns a round whose latencies are the write stalls. */
   Round measure(Cluster cluster) throws BenchException, InterruptedException {
     DevProcesses dev = new DevProcesses(cluster.dev().orElseThrow());
     Histogram pauses = new Histogram(SIGNIFICANT_DIGITS);

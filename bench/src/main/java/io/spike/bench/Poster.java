@@ -2,7 +2,7 @@ package io.spike.bench;
 
 import java.io.IOException;
 
-/** A way to send small requests. */
+/** Sends JSON POST requests to a node. Implementations differ in how they manage connections. */
 @FunctionalInterface
 interface Poster {
 

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The results of one run.
+ * The results of one benchmark run: throughput and latency of the cluster and of the baselines that it is compared
+ * with.
  *
  * @param operation a description of the workload
  * @param cluster a description of the cluster

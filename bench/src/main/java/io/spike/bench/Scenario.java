@@ -40,12 +40,12 @@ enum Scenario {
     return this == WRITE || this == READ || this == MIX;
   }
 
-  /** Whether the bare server supports this scenario. */
+  /** Whether the no-op HTTP server, a baseline, supports this scenario. */
   boolean hasBare() {
     return this == WRITE || this == READ || this == CONNECT;
   }
 
-  /** Whether both load generators support it. */
+  /** Whether {@code --our-client} may replace the minimal HTTP client with the Java client. */
   boolean hasClients() {
     return this == WRITE || this == READ || this == MIX;
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The rounds of one subject with one number of callers.
+ * The repeated measurements (rounds) of one system under test at one concurrency level.
  *
  * @param key the subject's name in JSON
  * @param title its name in the table

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A development cluster with a token listener on each node. Requests go to all nodes. */
+/** A local SPIKE cluster that is accessed like Vault: through its KV v2 API, with a token. Requests go to all nodes. */
 final class SpikeKvCluster implements KvCluster {
 
   static final String NAME = "SPIKE";

@@ -58,7 +58,7 @@ record Subject(String key, List<Case> cases, Supplier<Stream<ProcessHandle>> ser
     this(key, title, operation, servers, directory, () -> () -> {}, "");
   }
 
-  /** A copy that shares its code with other subjects. */
+  /** A copy that counts as warmed up once another system with this key has run. */
   Subject withCode(String shared) {
     return new Subject(key, cases, servers, directory, setup, shared);
   }

@@ -39,7 +39,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/** {@code spike bench sync}: the latency and memory of the sync controller. */
+/** {@code spike bench sync}: the latency and memory of the controller that copies secrets into Kubernetes Secrets. */
 final class SyncCommand extends BenchVerb {
 
   private static final String ID = "spiffe://spike.ist/spike/sync";

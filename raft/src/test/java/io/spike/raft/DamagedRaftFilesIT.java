@@ -120,7 +120,7 @@ class DamagedRaftFilesIT {
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void damageIsReportedOrHarmless(boolean purged, @TempDir Path directory) throws IOException {
+  void corruptRaftFileIsReportedOrLeavesRaftStateIntact(boolean purged, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory.resolve("cluster"),
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0).withSegmentBytes(64 << 10))) {
       String name = cluster.follower();
@@ -190,7 +190,7 @@ class DamagedRaftFilesIT {
   }
 
   @Test
-  void nodeWithCorruptVoteIsReplacedWithoutDataLoss(@TempDir Path directory) throws IOException {
+  void nodeWithCorruptVoteFileIsReplacedWithoutDataLoss(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       fill(cluster, name, 0);

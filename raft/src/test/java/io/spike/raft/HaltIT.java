@@ -33,7 +33,7 @@ class HaltIT {
   }
 
   @Test
-  void leaderWithApplyFailureNeverAcknowledges(@TempDir Path directory) throws IOException {
+  void leaderDoesNotAcknowledgeWriteThatItFailsToApply(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.leader();
       cluster.replica(name).failWith(new IllegalStateException("no such head"));

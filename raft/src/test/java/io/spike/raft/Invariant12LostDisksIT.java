@@ -85,7 +85,7 @@ class Invariant12LostDisksIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void emptyMajorityYieldsToSurvivor(boolean survivorFromOlderVersion) throws Exception {
+  void wipedMajorityDoesNotOverwriteSurvivingNodesData(boolean survivorFromOlderVersion) throws Exception {
     loseDisks("node-1", "node-2");
     if (survivorFromOlderVersion) {
       // An older version has no history file, and its store can be empty after a crash.
@@ -113,7 +113,7 @@ class Invariant12LostDisksIT {
   }
 
   @Test
-  void emptyNodeDoesNotElectLaggingMember() throws Exception {
+  void wipedNodeDoesNotElectLaggingMember() throws Exception {
     cluster.kill("node-3");
     cluster.write(cluster.leader(), "without node-3");
     loseDisks("node-1");
@@ -154,7 +154,7 @@ class Invariant12LostDisksIT {
   }
 
   @Test
-  void conflictingHistoriesBothKeepTheirData() throws Exception {
+  void nodesWithDivergedLogsReportConflictAndKeepTheirData() throws Exception {
     loseDisks("node-1", "node-2");
     formSecondGroup();
     cluster.write(cluster.leader(), "in the second group");

@@ -86,7 +86,7 @@ class LeaderLostDuringInstallIT {
   }
 
   @Test
-  void nodeAtPurgeBoundaryCatchesUpWithoutSnapshot(@TempDir Path directory) throws IOException {
+  void followerWhoseLogEndsAtLeadersPurgePointNeedsNoSnapshot(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
       String lagging = cluster.leader();
@@ -106,7 +106,7 @@ class LeaderLostDuringInstallIT {
   }
 
   @Test
-  void leaderCatchesUpNodeNeededForQuorum(@TempDir Path directory) throws IOException {
+  void leaderSendsSnapshotToLaggingNodeNeededForQuorum(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(1 << 30, 1_000_000, 0))) {
       makeLeader(cluster, "node-1");

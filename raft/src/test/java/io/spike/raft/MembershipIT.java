@@ -88,7 +88,7 @@ class MembershipIT {
   }
 
   @Test
-  void nodeRejoinsAfterLosingItsDirectory(@TempDir Path directory) throws IOException {
+  void nodeRejoinsAfterLosingItsDataDirectory(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
@@ -104,7 +104,7 @@ class MembershipIT {
   }
 
   @Test
-  void replacedNodeAddressSurvivesPeerRestarts(@TempDir Path directory) throws IOException {
+  void peersRememberReplacedNodesNewAddressAfterRestart(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
@@ -131,7 +131,7 @@ class MembershipIT {
 
   /** The node's previous machine boots again with its old directory. */
   @Test
-  void oldGenerationCannotOverrideSuccessorAddress(@TempDir Path directory) throws IOException {
+  void oldIncarnationOfNodeCannotOverrideItsReplacementsAddress(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
@@ -180,7 +180,7 @@ class MembershipIT {
 
   /** The founder's settings list no peers. They appear only in its Raft files, which it discards or loses. */
   @Test
-  void foundingNodeIsReplacedByLaterMembers(@TempDir Path directory) throws IOException {
+  void bootstrapNodeCanBeReplacedThroughMembersAddedLater(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.setFounders("node-1");
       cluster.startHealing("node-1");
@@ -209,7 +209,7 @@ class MembershipIT {
 
   /** Simulates a restore into one node while machines of the old group boot again. */
   @Test
-  void singleNodeStopsServingOnlyIfOtherHistoryHasLeader(@TempDir Path directory) throws IOException {
+  void restoredSingleNodeStopsServingOnlyIfOldClusterElectsLeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings)) {
       cluster.setFounders("node-1");
       cluster.startHealing("node-1");
@@ -237,7 +237,7 @@ class MembershipIT {
 
   /** The others' settings name the single node, but it was down when they started. */
   @Test
-  void singleNodeKeepsDataWhenPeersFormSeparateGroup(@TempDir Path directory) throws IOException {
+  void singleNodeKeepsDataWhenPeersFormSeparateCluster(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1), settings -> settings).withoutLinks()) {
       cluster.setFounders("node-1");
       cluster.startHealing("node-1");

@@ -19,7 +19,7 @@ class PeerRequestsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Test
-  void broadcastOmitsPeersThatFailToRespond(@TempDir Path directory) throws IOException {
+  void broadcastResultOmitsPeersThatFailToRespond(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String sender = cluster.leader();
       List<String> others = cluster.names().stream().filter(name -> !name.equals(sender)).toList();
@@ -40,7 +40,7 @@ class PeerRequestsIT {
   }
 
   @Test
-  void taskRunsOnAddressedNode(@TempDir Path directory) throws IOException {
+  void remoteTaskRunsOnAddressedNode(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String sender = cluster.leader();
       List<String> others = cluster.names().stream().filter(name -> !name.equals(sender)).toList();

@@ -47,7 +47,7 @@ class RealStoreIT {
   }
 
   @Test
-  void storeInstallsOnEmptyNodeAndSurvivesRestart(@TempDir Path directory) throws IOException {
+  void snapshotInstallsOnEmptyNodeAndSurvivesRestart(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = new TestCluster(directory, Duration.ofHours(1),
         settings -> settings.withSnapshots(1 << 30, 1000, 0).withSegmentBytes(64 << 10))) {
       try (Running first = start(cluster, directory, "node-1"); Running second = start(cluster, directory, "node-2")) {

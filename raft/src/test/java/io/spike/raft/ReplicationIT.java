@@ -88,7 +88,7 @@ class ReplicationIT {
   }
 
   @Test
-  void concurrentWritersShareEntries(@TempDir Path directory) throws IOException {
+  void concurrentWritesAreBatchedIntoFewerRaftEntries(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
       List<CompletableFuture<byte[]>> writes = new ArrayList<>();
@@ -105,7 +105,7 @@ class ReplicationIT {
   }
 
   @Test
-  void writeReturnsBeforeStoreCommitButReadWaits(@TempDir Path directory) throws IOException {
+  void writeIsAcknowledgedBeforeLocalStoreCommitButReadWaitsForIt(@TempDir Path directory) throws IOException {
     // Only a leader acknowledges early, so leadership must not change on a busy machine.
     try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String leader = cluster.leader();
@@ -181,7 +181,7 @@ class ReplicationIT {
   }
 
   @Test
-  void peerReportsMarkUnreachableNodes(@TempDir Path directory) throws IOException {
+  void peerStatusShowsUnreachableNodes(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String leader = cluster.leader();
       String gone = cluster.follower();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RotationIT {
 
   @Test
-  void frequentSvidRotationFailsNoRequest(@TempDir Path directory) throws Exception {
+  void frequentCertificateRotationFailsNoRequest(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withConnectionMaxAge(Duration.ofSeconds(2)));
         var timer = Executors.newSingleThreadScheduledExecutor()) {
@@ -48,7 +48,7 @@ class RotationIT {
   }
 
   @Test
-  void untrustedPeerIsRejectedOnOpenConnection(@TempDir Path directory) throws Exception {
+  void peerIsRejectedOnOpenConnectionOnceItsCaIsUntrusted(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       RaftSettings settings = cluster.settings(name);
@@ -64,7 +64,7 @@ class RotationIT {
   }
 
   @Test
-  void caRemovalDoesNotLoseQuorum(@TempDir Path directory) throws Exception {
+  void rotatingAndRemovingOldCaDoesNotLoseQuorum(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory)) {
       for (String node : cluster.names()) {
         cluster.write(node, "before-" + node);
@@ -90,7 +90,7 @@ class RotationIT {
   }
 
   @Test
-  void nonNexusPeerIsRejected(@TempDir Path directory) throws IOException {
+  void peerWithWorkloadCertificateIsRejected(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       RaftSettings settings = cluster.settings(name);

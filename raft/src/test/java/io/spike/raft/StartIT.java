@@ -39,7 +39,7 @@ class StartIT {
   }
 
   @Test
-  void tornTailIsTruncatedAndNodeCatchesUp(@TempDir Path directory) throws IOException {
+  void tornLogTailIsTruncatedAndNodeCatchesUp(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "before");
@@ -61,7 +61,7 @@ class StartIT {
   }
 
   @Test
-  void flippedBitFailsStartupWithoutLeakingThreads(@TempDir Path directory) throws IOException {
+  void flippedBitInLogFailsStartupWithoutLeakingThreads(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, settings -> settings.withSegmentBytes(64 << 10))) {
       String name = cluster.follower();
       for (int i = 0; i < 60; i++) {
@@ -101,7 +101,7 @@ class StartIT {
   }
 
   @Test
-  void startupRejectsForeignDirectoryAndUsedPort(@TempDir Path directory) throws IOException {
+  void startupRejectsOtherNodesDirectoryAndPortInUse(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       cluster.write(name, "something to lose");

@@ -36,14 +36,14 @@ class WireTest {
   }
 
   @Test
-  void unknownKindDecodesAsNull() {
+  void unknownRequestTypeDecodesAsNull() {
     byte[] request = PeerRpc.encode(1, PeerRpc.Kind.TERM, new byte[0]);
     request[8] = 99;
     assertThat(PeerRpc.kind(request)).isNull();
   }
 
   @Test
-  void selfReportRoundTrips() {
+  void nodeStatusReportRoundTrips() {
     SelfReport report = SelfReport.decode(new SelfReport(2, 5, Role.CANDIDATE, -1, 123, new byte[]{7}).encode());
     assertThat(report.term()).isEqualTo(5);
     assertThat(report.role()).isEqualTo(Role.CANDIDATE);
@@ -54,12 +54,12 @@ class WireTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"../x", "/etc/passwd", "a/../../b", "", "a/./b"})
-  void manifestRejectsPathTraversal(String name) {
+  void snapshotManifestRejectsPathTraversal(String name) {
     assertThatThrownBy(() -> new Manifest.Entry(name, 1, 1)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void manifestRoundTrips() throws IOException {
+  void snapshotManifestRoundTrips() throws IOException {
     Manifest manifest = new Manifest(new RaftPosition(2, 300),
         List.of(new Manifest.Entry("a/b.sst", 1L << 40, -5), new Manifest.Entry("CURRENT", 0, 0)));
     assertThat(Manifest.decode(manifest.encode())).isEqualTo(manifest);

@@ -80,7 +80,7 @@ class AccessesTest {
 
   /** Spooled records stay readable across rotations, and no new record is encrypted under a key that may be retired. */
   @Test
-  void tenantKeyRotationKeepsSpooledAndLoggedRecords() throws Exception {
+  void bufferedAndLoggedRecordsStayReadableAfterTenantKeyRotation() throws Exception {
     byte[] pending = f.store.accesses().encrypt("pepsi", record("waited")).encrypted();
     long recorded = f.accept(frame(pepsi, 1, "a")).sequence();
     byte[] old = frame(pepsi, 2, "b");
@@ -100,7 +100,7 @@ class AccessesTest {
   }
 
   @Test
-  void spooledRecordIsTenantBoundAndAuthenticated() {
+  void bufferedRecordFailsToDecryptIfTamperedOrForOtherTenant() {
     Accesses.EncryptedRecord encrypted = f.store.accesses().encrypt("pepsi", record("r"));
     byte[] pending = encrypted.encrypted();
     assertThat(encrypted.tenant()).isEqualTo(pepsi);

@@ -61,7 +61,7 @@ class BackupsTest {
   }
 
   @Test
-  void restoreStartsNewEpochIdenticallyOnAllNodes() throws Exception {
+  void restoreStartsNewClusterEpochWithSameStateOnAllNodes() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         EventStore one = EventStore.open(directory.resolve("one"));
         EventStore two = EventStore.open(directory.resolve("two"))) {
@@ -121,7 +121,7 @@ class BackupsTest {
   }
 
   @Test
-  void restoreAndOtherProposalsExcludeEachOther() throws Exception {
+  void restoreNeedsEmptyStoreAndBlocksInitializationAndOtherRestores() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         StoreFixture empty = StoreFixture.uninitialized(directory.resolve("empty"))) {
       live.put(0, "a", "{}");
@@ -142,7 +142,7 @@ class BackupsTest {
   }
 
   @Test
-  void originIsStableAndDiffersAfterEachRestore() throws Exception {
+  void logIdentityIsStableAcrossWritesAndChangesWithEachRestore() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         StoreFixture first = StoreFixture.uninitialized(directory.resolve("first"));
         StoreFixture second = StoreFixture.uninitialized(directory.resolve("second"))) {
@@ -178,7 +178,7 @@ class BackupsTest {
   }
 
   @Test
-  void rehearsalRejectsBackupOfAnotherCluster() throws Exception {
+  void testRestoreRejectsBackupOfAnotherCluster() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live")); StoreFixture other = ready(directory.resolve("other"))) {
       live.put(0, "a", "{}");
       byte[] file = backup(live);
@@ -191,7 +191,7 @@ class BackupsTest {
   }
 
   @Test
-  void backupRestoresToEarlierPosition() throws Exception {
+  void backupCanBeRestoredToEarlierLogPosition() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"));
         EventStore whole = EventStore.open(directory.resolve("whole"));
         EventStore back = EventStore.open(directory.resolve("back"))) {
@@ -224,7 +224,7 @@ class BackupsTest {
   }
 
   @Test
-  void positionBeforeKeyMoveOrErasureIsNotRestorable() throws Exception {
+  void cannotRestoreToPointBeforeTenantKeyCustodyChangeOrErasure() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"))) {
       int held = live.createTenant("held");
       int erased = live.createTenant("erased");
@@ -262,7 +262,7 @@ class BackupsTest {
   }
 
   @Test
-  void epochStartOutsideRestoreIsRejected() throws Exception {
+  void startingNewClusterEpochWithoutRestoreIsRejected() throws Exception {
     try (StoreFixture live = ready(directory.resolve("live"))) {
       Outcome outcome = live
           .apply(io.spike.store.proposal.ControlEncrypter.keyless(1, io.spike.store.entry.Blinded.NONE,

@@ -30,7 +30,7 @@ class CipherStoreTest {
   Path directory;
 
   @Test
-  void ciphertextIsTenantBoundAndSurvivesSeal() {
+  void ciphertextDecryptsOnlyForItsTenantAndAfterUnseal() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       int coke = f.createTenant("coke");
@@ -49,7 +49,7 @@ class CipherStoreTest {
 
   /** The cipher must not decrypt ciphertexts under the root key, such as the bootstrap probe. */
   @Test
-  void rootKeyIsNotCipherKey() {
+  void dataEncryptedWithRootKeyCannotBeDecrypted() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] underRoot = Crypto.encrypt(f.store.keys().rootKey(), new byte[0], TEXT);
       assertThat(f.store.keys().cipherKeys(0).decrypt(underRoot, 0)).isEmpty();
@@ -85,7 +85,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void rotationEncryptsWithNewKeyAndDecryptsWithAll() {
+  void afterRotationNewKeyEncryptsAndOldCiphertextsStillDecrypt() {
     byte[] imported = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         var key = SecretBytes.copyOf(imported)) {
@@ -160,7 +160,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void rotationRequiresNextEpochAndIsIdempotent() {
+  void rotationRequiresNextKeyVersionAndIsIdempotent() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Mutation next = new TenantMutation.RotateCipherKey(0, "", 2);
       long first = f.accept(f.encrypt(0, "r", next)).sequence();
@@ -185,7 +185,7 @@ class CipherStoreTest {
   }
 
   @Test
-  void retriedImportCreatesOneEntry() {
+  void retriedKeyImportCreatesOneLogEntry() {
     byte[] imported = Crypto.random(32);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.accept(f.encrypt(0, "r", new TenantMutation.ImportCipherKey(0, "", imported))).sequence();

@@ -26,7 +26,7 @@ class DataAtRestTest {
   private Path directory = Path.of("");
 
   @Test
-  void blindedNamesAreStablePerTenant() {
+  void hashedPathsAndCallersAreStableWithinTenantAndDifferAcrossTenants() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       int coke = f.createTenant("coke");
@@ -45,7 +45,7 @@ class DataAtRestTest {
 
   /** The same value yields different ciphertexts, commitments and salts, so a guess cannot be checked against them. */
   @Test
-  void storedDataCannotConfirmGuessedValue() {
+  void sameValueIsStoredWithDifferentCiphertextAndHashEachTime() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Header one = written(f, 0, "db/creds");
       Header two = written(f, 0, "db/creds");

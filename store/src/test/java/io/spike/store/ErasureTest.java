@@ -48,7 +48,7 @@ class ErasureTest {
   }
 
   @Test
-  void destroyErasesDroppedVersionFromFiles() throws IOException {
+  void destroyErasesVersionAlreadyEvictedByMaxVersions() throws IOException {
     Path live = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(live)) {
       f.put(0, "db", "{\"v\":\"1\"}");
@@ -70,7 +70,7 @@ class ErasureTest {
   }
 
   @Test
-  void destroyAppliesToVersionDroppedConcurrently() {
+  void destroyErasesVersionEvictedWhileRequestWasInFlight() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       long written = f.store.state().sequence();
@@ -88,7 +88,7 @@ class ErasureTest {
   }
 
   @Test
-  void erasureRecordIsMonotonicAndAllowedWhileSealed() throws IOException {
+  void nodeErasureProgressOnlyAdvancesAndIsRecordedWhileSealed() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DestroyVersions(List.of(1L)))));

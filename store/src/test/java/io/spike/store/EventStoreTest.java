@@ -76,7 +76,7 @@ class EventStoreTest {
   }
 
   @Test
-  void writesAreRejectedUntilShardsAreDistributed() {
+  void writesAreRejectedUntilRootKeyShardsAreDistributed() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       f.accept(f.initializeProposal());
       f.unseal(f.store);
@@ -116,7 +116,7 @@ class EventStoreTest {
   }
 
   @Test
-  void outcomeIsReportedEarlyUnlessPermissionsChange() throws IOException {
+  void resultIsReportedBeforeLocalCommitUnlessPermissionsChange() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long before = f.store.state().sequence();
       List<Long> notified = new ArrayList<>();
@@ -135,7 +135,7 @@ class EventStoreTest {
   }
 
   @Test
-  void sealDuringPathScanThrows() {
+  void sealingDuringPathScanThrowsSealedException() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       assertThatThrownBy(() -> f.store.secrets().anyPath("", _ -> {
@@ -146,7 +146,7 @@ class EventStoreTest {
   }
 
   @Test
-  void operatorSealPersistsUntilUnsealEntry() throws IOException {
+  void operatorSealSurvivesRestartUntilUnsealIsCommitted() throws IOException {
     Path at = directory.resolve("a");
     byte[] root;
     try (StoreFixture f = StoreFixture.initialized(at)) {
@@ -187,7 +187,7 @@ class EventStoreTest {
 
   /** Ratis needs a common-pool thread for every entry that it sends to a follower. */
   @Test
-  void unsealDoesNotUseCommonPool() {
+  void unsealDoesNotUseForkJoinCommonPool() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{}");
       long before = ForkJoinPool.commonPool().getStealCount();
@@ -220,7 +220,7 @@ class EventStoreTest {
   }
 
   @Test
-  void proposalIsAtomic() {
+  void proposalWithSeveralMutationsAppliesAllOrNone() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       LogPosition before = f.store.state().position();
       byte[] mixed = f.encrypt(0, "mixed", StoreFixture.write("a", "{}"),
@@ -253,7 +253,7 @@ class EventStoreTest {
   }
 
   @Test
-  void installedCheckpointHasFullState() throws IOException {
+  void installedSnapshotHasFullState() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         EventStore other = EventStore.open(directory.resolve("b"))) {
       f.put(0, "db", "{\"k\":\"v\"}");
@@ -267,7 +267,7 @@ class EventStoreTest {
   }
 
   @Test
-  void timeLookupUsesInstalledLog() throws IOException {
+  void timestampLookupUsesNewLogAfterSnapshotInstall() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         StoreFixture other = StoreFixture.initialized(directory.resolve("b"))) {
       other.clock += 1000;
@@ -290,7 +290,7 @@ class EventStoreTest {
   }
 
   @Test
-  void destroyRemovesOnlyValue() throws IOException {
+  void destroyRemovesValueButKeepsLogEntry() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "db", "{\"v\":\"1\"}");
       f.put(0, "db", "{\"v\":\"2\"}");

@@ -28,7 +28,7 @@ class Invariant06LogNeverRewrittenTest {
   private record Head(long size, byte[] root) {}
 
   @Test
-  void entriesAndTreeHeadsStayProvableAfterErasure() throws Exception {
+  void merkleProofsStayValidAfterValuesAreErased() throws Exception {
     Random random = new Random(6);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<byte[]> entries = new ArrayList<>();

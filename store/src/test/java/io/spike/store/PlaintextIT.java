@@ -35,7 +35,7 @@ class PlaintextIT {
 
   @ParameterizedTest
   @ValueSource(ints = {MARKER_LENGTH, 5000})
-  void valueLeavesNoPlaintextOnHeap(int length) throws IOException {
+  void writingAndReadingSecretLeavesNoPlaintextOnHeap(int length) throws IOException {
     byte[] masked = new byte[MARKER_LENGTH];
     RandomGenerator.getDefault().nextBytes(masked);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("store"))) {
@@ -53,7 +53,7 @@ class PlaintextIT {
   }
 
   @Test
-  void heapSearchFindsRetainedValues() throws IOException {
+  void heapDumpSearchFindsDeliberatelyRetainedPlaintext() throws IOException {
     byte[] masked = new byte[MARKER_LENGTH];
     RandomGenerator.getDefault().nextBytes(masked);
     List<byte[]> left = List.of(value(masked, MARKER_LENGTH), value(masked, 5000));

@@ -72,7 +72,7 @@ class PolicyStoreTest {
 
   /** Covers several tenants, with seals in between. */
   @Test
-  void asOfPoliciesMatchLiveHistoryAcrossSeals() {
+  void pointInTimePoliciesMatchWhatWasLiveDespiteSealing() {
     Random random = new Random(21);
     record Snapshot(long sequence, List<List<String>> policies) {}
     List<Snapshot> history = new ArrayList<>();
@@ -105,7 +105,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void pagedHistoryAgreesWithAsOfReads() {
+  void pagedHistoryAgreesWithPointInTimeReads() {
     Random random = new Random(5);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Integer> tenants = List.of(0, f.createTenant("pepsi"));
@@ -149,7 +149,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void historyRejectsCursorOfAnotherStream() {
+  void historyRejectsCursorOfAnotherPolicyOrSecret() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       long first = f.accept(f.encrypt(0, write("p", "^a$"))).sequence();
@@ -202,7 +202,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void uncompilablePolicyGrantsNothing() {
+  void policyWithInvalidRegexGrantsNothing() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, write("p", "^db$")));
       f.accept(f.encrypt(0, write("p", "^db(")));

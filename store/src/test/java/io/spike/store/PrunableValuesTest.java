@@ -26,7 +26,7 @@ class PrunableValuesTest {
   Path directory;
 
   @Test
-  void prunesOnlyValuesHiddenOrDroppedPastRetention() throws IOException {
+  void prunesOnlyValuesDeletedOrEvictedLongerThanRetention() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       long dropped = put(f, pepsi, "db");
@@ -61,7 +61,7 @@ class PrunableValuesTest {
   }
 
   @Test
-  void asOfReadOfPrunedVersionHasNoValue() {
+  void pointInTimeReadOfPrunedVersionHasNoValue() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long then = put(f, 0, "db");
       f.accept(f.encrypt(0, Mutation.of("db", new SecretCommand.DeleteVersions(List.of(1L)))));
@@ -76,7 +76,7 @@ class PrunableValuesTest {
   }
 
   @Test
-  void boundedStepsCoverLogExactlyOnce() {
+  void batchedLogScanFindsEachPrunableValueExactlyOnce() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Long> dropped = new ArrayList<>();
       for (int i = 0; i < 1200; i++) {

@@ -88,7 +88,7 @@ class RootRotationTest {
   }
 
   @Test
-  void twoRotationsLeaveNothingUnderOldKeys() throws Exception {
+  void afterTwoRotationsNoKeyIsWrappedByOldRootKeys() throws Exception {
     byte[] waiting = f.store.accesses().encryptToSealTimeKey(new byte[]{7});
     rotate(NEXT);
     byte[] third = Crypto.random(32);
@@ -113,7 +113,7 @@ class RootRotationTest {
   }
 
   @Test
-  void rotationReplaysToLiveState() throws IOException {
+  void logReplayDuringRotationReproducesLiveState() throws IOException {
     rotate(NEXT);
     f.accept(start(true, Crypto.random(32)));
     f.accept(distributed(f));
@@ -153,7 +153,7 @@ class RootRotationTest {
   }
 
   @Test
-  void retriesOfLatestRotationAreRecognized() {
+  void retriedStartAndFinishOfLatestRotationAreRecognized() {
     assertThat(earlier("start", false)).isEqualTo(PriorRequest.NONE);
     rotate(NEXT);
     assertThat(earlier("start", false)).isEqualTo(PriorRequest.THE_SAME);
@@ -174,7 +174,7 @@ class RootRotationTest {
   }
 
   @Test
-  void closeSkipsRecoveryShardsIfStartDroppedThem() {
+  void rotationFinishesWithoutNewRecoveryShardsIfWaivedAtStart() {
     f.accept(start(true));
     f.accept(distributed(f));
     f.accept(rewrap(9).orElseThrow());
@@ -184,7 +184,7 @@ class RootRotationTest {
 
   /** If a proposer omitted a key or did not rewrap it, the old row must not be removed. */
   @Test
-  void incompleteRewrapIsRejected() throws Exception {
+  void rewrapThatOmitsKeysIsRejected() throws Exception {
     f.accept(start(false));
     f.accept(distributed(f));
     List<WrappedKey> row = new ArrayList<>();
@@ -220,7 +220,7 @@ class RootRotationTest {
   }
 
   @Test
-  void sealBlocksStartButNotRunningRotation() {
+  void sealPreventsStartingRotationButRunningOneResumesAfterUnseal() {
     byte[] before = start(false);
     f.accept(f.store.control().seal(StoreFixture.ALICE));
     f.refuse(before, new Refusal.ClusterSealed());

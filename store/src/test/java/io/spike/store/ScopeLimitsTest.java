@@ -137,7 +137,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void tenantScopeAndNestedLimitsAllApply() {
+  void tenantFolderAndSubfolderQuotasAllApply() {
     limit("team-a", TenantSetting.MAX_SECRETS, 2);
     limit("team-a/sub", TenantSetting.MAX_SECRETS, 1);
     store.put(acme, "team-a/sub/x", "{}");
@@ -150,7 +150,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void scopeMatchesOnlyPathsInItsFolder() {
+  void quotaCountsOnlyPathsInsideItsFolder() {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.put(acme, "team-ab/x", "{}");
     store.put(acme, "team-a", "{}");
@@ -161,7 +161,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void concurrentWritesCannotBothTakeLastSlot() {
+  void concurrentWritesCannotTogetherExceedQuota() {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     byte[] one = store.encrypt(acme, write("team-a/x", "{}"));
     byte[] other = store.encrypt(acme, write("team-a/y", "{}"));
@@ -171,7 +171,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void proposalOlderThanScopeNeedsReauthorization() {
+  void writeAuthorizedBeforeQuotaWasCreatedIsRejectedAsStale() {
     byte[] inFlight = store.encrypt(acme, write("team-a/x", "{}"));
     byte[] otherScope = limitProposal("team-b", TenantSetting.MAX_SECRETS, 1);
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
@@ -180,7 +180,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void limitBelowUsageRejectsOnlyGrowth() {
+  void quotaBelowCurrentUsageRejectsOnlyWritesThatIncreaseUsage() {
     store.put(acme, "team-a/x", "{}");
     store.put(acme, "team-a/x", "{}");
     store.put(acme, "team-a/y", "{}");
@@ -222,7 +222,7 @@ class ScopeLimitsTest {
    * Paths and scopes are indexed one after the other. A count in between must not miss a path that is not yet indexed.
    */
   @Test
-  void countIncludesSecretStillBeingIndexed() throws Exception {
+  void initialUsageCountIncludesSecretStillBeingIndexed() throws Exception {
     LogStore log = store.store.log();
     Unsealing unsealing = new Unsealing(log);
     unsealing.unseal(SecretBytes.copyOf(store.rootKey()));
@@ -275,7 +275,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void misnamedSecretDoesNotBlockCounting() {
+  void entryWithMismatchedPathHashDoesNotBlockUsageCount() {
     store.put(acme, "team-a/x", "{}");
     store.accept(store.encrypt(acme, Mutation.of("team-a/never-written",
         new Misnamed(new SecretCommand.WriteSecret(OptionalLong.empty(), 3), new Blinded(1, 2)),
@@ -285,7 +285,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void scopesAreRestoredAfterUnseal() {
+  void quotasAreEnforcedAgainAfterUnseal() {
     store.put(acme, "team-a/x", "{}");
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.store.unsealing().seal();
@@ -320,7 +320,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void malformedScopeCommandsAreRejected() {
+  void malformedQuotaCommandsAreRejected() {
     TenantSettings limits = TenantSettings.of(TenantSetting.MAX_SECRETS, 1);
     store.refuse(limitProposal("team-a", TenantSetting.MAX_POLICIES, 1), new Refusal.Malformed());
     store.refuse(store.encrypt(acme, Mutation.of("team-a", new ScopeEvent.ScopeLimited(2, limits))),
@@ -336,7 +336,7 @@ class ScopeLimitsTest {
   }
 
   @Test
-  void erasedTenantHasNoScopesAndStoreUnseals() {
+  void erasedTenantLosesItsQuotasAndStoreStillUnseals() {
     limit("team-a", TenantSetting.MAX_SECRETS, 1);
     store.accept(store.encrypt(0, Mutation.of("acme", new TenantEvent.TenantErased(acme))));
     for (Optional<byte[]> step = erasure(); step.isPresent(); step = erasure()) {

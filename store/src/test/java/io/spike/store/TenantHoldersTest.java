@@ -100,7 +100,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void heldTenantNeedsHoldersKeyAfterRestart() {
+  void tenantMustSupplyItsKeyAfterRestart() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     assertThat(f.value(held, "db", 0)).as("reads continue").isEqualTo("{\"v\":1}");
     restart();
@@ -120,7 +120,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void readsWithoutHoldersKeyThrowSealed() {
+  void readsThrowSealedExceptionUntilTenantSuppliesItsKey() {
     String caller = "spiffe://spike.ist/app";
     String path = "tenants/held/db";
     f.accept(f.encrypt(held, Mutation.of("read", new PolicyCommand.WritePolicy(OptionalLong.empty()),
@@ -167,7 +167,7 @@ class TenantHoldersTest {
 
   /** A write encrypted before the scopes are loaded would name none of them, and so bypass their limits. */
   @Test
-  void writesWaitUntilScopesAreLoaded() {
+  void writeRacingWithTenantUnsealCannotBypassFolderQuota() {
     while (f.store.state().initialized().featureLevel() < FeatureLevel.NEWEST) {
       f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     }
@@ -196,7 +196,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void rotationsKeepAllKeysUnderHoldersKey() throws Exception {
+  void tenantHeldKeyStillWrapsAllTenantKeysAfterRotations() throws Exception {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     byte[] plain = f.encrypt(SYSTEM, new TenantMutation.CreateTenant("later"));
     assertThatThrownBy(() -> f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2)))
@@ -226,7 +226,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void holdersKeyCanBeReplacedAndRemoved() {
+  void tenantHeldKeyCanBeReplacedAndRemoved() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     provideKey(key);
     byte[] next = Crypto.random(32);
@@ -245,7 +245,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void sealedTenantNeedsKeyAndUnsealEntry() {
+  void sealedTenantNeedsBothItsKeyAndCommittedUnseal() {
     f.accept(f.encrypt(SYSTEM, hold(key)));
     provideKey(key);
     f.accept(f.encrypt(SYSTEM, sealed(1)));
@@ -269,7 +269,7 @@ class TenantHoldersTest {
   }
 
   @Test
-  void keyMoveRejectsConcurrentKeyChanges() {
+  void switchToTenantHeldKeyConflictsWithConcurrentKeyChanges() {
     byte[] late = f.encrypt(SYSTEM, hold(key));
     byte[] plain = f.encrypt(SYSTEM, new TenantMutation.RotateCipherKey(held, "held", 2));
     f.accept(f.encrypt(SYSTEM, new TenantMutation.ImportCipherKey(held, "held", Crypto.random(32))));

@@ -99,7 +99,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void asOfReadsFindTenantAfterRotation() {
+  void pointInTimeReadsFindTenantAfterRotation() {
     long before = f.store.state().sequence();
     rotateAndReencrypt(pepsi, "pepsi");
     assertThat(f.store.history().asOf(before).tenant("pepsi")).contains(pepsi);
@@ -118,14 +118,14 @@ class TenantRotationTest {
   }
 
   @Test
-  void reencryptionKeepsCommitments() {
+  void reencryptionDoesNotChangeContentHashes() {
     Map<Long, List<String>> before = commitments();
     rotateAndReencrypt(pepsi, "pepsi");
     assertThat(commitments()).containsAllEntriesOf(before);
   }
 
   @Test
-  void systemTenantRotationCoversPoliciesAndControlEntries() throws IOException {
+  void systemTenantRotationReencryptsPoliciesAndClusterEvents() throws IOException {
     f.accept(f.encrypt(SYSTEM, Mutation.of("p", new PolicyCommand.WritePolicy(OptionalLong.empty()), text())));
     byte[] old = f.store.control().recoveryShardsGiven(StoreFixture.ALICE);
     rotate(SYSTEM, "");
@@ -148,7 +148,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void concurrentRootRotationLosesNoKey() {
+  void concurrentRootKeyRotationLosesNoTenantKey() {
     rotate(pepsi, "pepsi");
     f.accept(reencrypt(pepsi, 200).orElseThrow());
     RootRotationTest.rotateRoot(f, 1);
@@ -164,7 +164,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void retirementRemovesOnlyUnusedKeys() {
+  void retiringOldKeysRemovesOnlyUnusedOnes() {
     Map<String, String> before = allValues();
     rotate(pepsi, "pepsi");
     assertThat(f.store.tenantRotation().retirable()).as("while payloads still use it").isEmpty();
@@ -194,7 +194,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void retirementRequiresOldKeyAndItsRow() {
+  void retiringCurrentStillUsedOrMisidentifiedKeyIsRejected() {
     refuseRetirement(1, row(pepsi, 1), new Refusal.Malformed());
     rotate(pepsi, "pepsi");
     refuseRetirement(1, row(pepsi, 1), new Refusal.NotReady());
@@ -262,7 +262,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void rotationReplaysToLiveState() throws IOException {
+  void logReplayDuringRotationReproducesLiveState() throws IOException {
     rotateAndReencrypt(pepsi, "pepsi");
     retireAll();
     f.accept(f.encrypt(pepsi, Mutation.of("secret0", new SecretCommand.DestroyVersions(List.of()))));
@@ -280,7 +280,7 @@ class TenantRotationTest {
   }
 
   @Test
-  void staleEpochAndOutdatedStepsAreRejected() {
+  void writesWithOldKeyAndOutdatedReencryptionBatchesAreRejected() {
     byte[] old = f.encrypt(pepsi, StoreFixture.write("a", "{}"));
     byte[] twice = f.encrypt(SYSTEM, new TenantMutation.RotateTenantKey(pepsi, "pepsi", 2));
     rotate(pepsi, "pepsi");

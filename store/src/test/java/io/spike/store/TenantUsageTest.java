@@ -108,7 +108,7 @@ class TenantUsageTest {
   }
 
   @Test
-  void usageIsExactWhenCountingStartsMidLog() throws Exception {
+  void usageIsExactWhenAccountingIsEnabledOnExistingData() throws Exception {
     Random random = new Random(42);
     for (int i = 0; i < 150; i++) {
       applyRandomMutation(random);

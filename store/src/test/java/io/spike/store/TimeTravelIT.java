@@ -46,7 +46,7 @@ class TimeTravelIT {
   /** Mixes writes, deletes, undeletes, destroys, drops and prunes, some in multi-command proposals. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void asOfReadsMatchLiveHistory(long seed) {
+  void readAtPastPositionReturnsWhatLiveReadReturnedThen(long seed) {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Snapshot> history = new ArrayList<>();
@@ -148,7 +148,7 @@ class TimeTravelIT {
   }
 
   @Test
-  void asOfReadReportsHistoricalMaxVersions() {
+  void readAtPastPositionReportsMaxVersionsOfThatTime() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       for (int max : List.of(10, 2, 5)) {
         f.accept(f.encrypt(0, Mutation.of("a", new SecretCommand.WriteKeeping(max), new byte[]{'{', '}'})));
@@ -162,7 +162,7 @@ class TimeTravelIT {
   }
 
   @Test
-  void instantResolvesToLatestEntryNotAfterIt() {
+  void timestampResolvesToLatestEntryAtOrBeforeIt() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       List<Long> times = new ArrayList<>();
       for (int i = 0; i < 40; i++) {
@@ -191,7 +191,7 @@ class TimeTravelIT {
 
   /** Counts log reads, which are the cost of an as-of read: two more than a live read for each later rewrite. */
   @Test
-  void recentVersionIsFoundWithoutScanningStream() {
+  void recentVersionIsFoundWithoutScanningSecretHistory() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       for (int i = 0; i < 500; i++) {
         f.put(0, "long", "{\"i\":\"" + i + "\"}");

@@ -37,7 +37,7 @@ class UnsealingTest {
 
   /** The apply thread must continue, and no read may be served from the stale state. */
   @Test
-  void failedUpdateRebuildsStateInBackground() throws InterruptedException {
+  void failedUpdateOfDecryptedStateTriggersBackgroundRebuild() throws InterruptedException {
     try (StoreFixture f = StoreFixture.initialized(directory)) {
       f.put(0, "a", "{}");
       Unsealing unsealing = new Unsealing(f.store.log());

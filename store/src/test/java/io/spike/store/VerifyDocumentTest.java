@@ -45,7 +45,7 @@ class VerifyDocumentTest {
   Path directory;
 
   @Test
-  void rawEntriesVerifyAsDocumented() throws GeneralSecurityException {
+  void storedLogEntriesCanBeVerifiedUsingOnlyDocumentedFormat() throws GeneralSecurityException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.createTenant("pepsi");
       int pepsi = f.store.tenants().number("pepsi").orElseThrow();

@@ -41,8 +41,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code spike bench audit}: the CPU and disk cost of access records, and the latency of audit queries, in this
- * process.
+ * {@code spike bench audit}: the CPU and disk cost of writing an audit record for each access, and the latency of audit
+ * queries. Runs in this process.
  */
 public final class AuditCommand extends BenchVerb {
 

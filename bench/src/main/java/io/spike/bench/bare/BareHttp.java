@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs {@link BareServer} in a separate process, as a baseline for our nodes. Thread-safe. */
+/**
+ * Runs {@link BareServer}, an mTLS server with a no-op handler, in a separate process as a baseline for our nodes.
+ * Thread-safe.
+ */
 public final class BareHttp implements AutoCloseable {
 
   private static final SpiffeId SERVER = SpiffeId.parse("spiffe://spike.ist/spike/nexus/bare");

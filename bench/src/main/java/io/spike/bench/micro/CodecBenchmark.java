@@ -12,7 +12,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The stored forms of a put of 256 bytes. One operation encodes or decodes its proposal, or its entry. */
+/**
+ * Serialization of a 256-byte put. One operation encodes or decodes either its Raft proposal or the log entry that
+ * results from it.
+ */
 @State(Scope.Benchmark)
 public class CodecBenchmark {
 

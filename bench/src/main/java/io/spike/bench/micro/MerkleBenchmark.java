@@ -11,8 +11,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The tree over the log. One operation hashes a put's entry to a leaf, or appends one leaf, which completes two nodes on
- * average.
+ * The Merkle tree over the event log. One operation hashes a put's entry to a leaf, or appends one leaf, which
+ * completes two nodes on average.
  */
 @State(Scope.Benchmark)
 public class MerkleBenchmark {

@@ -14,8 +14,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Policy evaluation with few and with many anchored policies. One operation decides one read, with or without the
- * decision cache; half of the reads are allowed.
+ * Policy evaluation with few and with many anchored policies. One operation decides one read, with the decision
+ * cache ({@code remembered}) or without it ({@code cold}); half of the reads are allowed.
  */
 @State(Scope.Benchmark)
 public class PolicyBenchmark {

@@ -10,8 +10,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Benchmarks proofs in a tree of ten million leaves. All leaves are equal, so each level has a single hash and the tree
- * needs no memory. One operation verifies the inclusion of one leaf, with a proof of maximum length.
+ * Benchmarks proofs in a Merkle tree of ten million leaves. All leaves are equal, so each level has a single hash and
+ * the tree needs no memory. One operation verifies the inclusion of one leaf, with a proof of maximum length.
  */
 @State(Scope.Benchmark)
 public class ProofBenchmark {

@@ -18,8 +18,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Benchmarks the store's share of a put. One operation takes one encrypted proposal through decide and apply into
- * RocksDB, each for a new secret, 32 per Raft entry.
+ * Benchmarks the store's share of a put. One operation validates one encrypted proposal and applies it to RocksDB, each
+ * for a new secret, 32 per Raft entry.
  *
  * <p>The entries are encrypted in advance and applied to a series of fresh stores, so that neither store size nor
  * allocation depends on the length of the run.
@@ -29,7 +29,7 @@ public class PutBenchmark {
 
   private static final int BATCH = 32;
   private static final int BATCHES = 256;
-  /** Enough to fill the request window; after that, each entry evicts as many requests as it adds. */
+  /** Enough to fill the deduplication window; after that, each entry evicts as many requests as it adds. */
   private static final int UNMEASURED = 32;
   private static final long WINDOW = 20L * 60 * 1_000_000_000;
   private static final long BETWEEN_BATCHES = WINDOW / (UNMEASURED - 1);

@@ -54,7 +54,7 @@ public class RouteBenchmark {
   private static final int VERSIONS_KEPT = 10;
   private static final int UNMEASURED = SECRETS * VERSIONS_KEPT;
   private static final long WINDOW = 20L * 60 * 1_000_000_000;
-  /** The unmeasured puts fill the request window; later ones evict as many requests as they add. */
+  /** The unmeasured puts fill the deduplication window; later ones evict as many requests as they add. */
   private static final long BETWEEN_PUTS = WINDOW / UNMEASURED;
   private static final int OK = 200;
 

@@ -16,8 +16,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * The secret decider alone, without store, encryption or codecs. One operation decides a write to a secret at its
- * version limit, or applies the resulting event.
+ * The versioning rules for secrets alone, without store, encryption or codecs. One operation turns a write to a secret
+ * at its version limit into an event ({@code decide}), or applies that event to the secret ({@code evolve}).
  */
 @State(Scope.Benchmark)
 public class SecretBenchmark {

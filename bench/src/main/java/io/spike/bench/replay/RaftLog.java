@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 final class RaftLog {
 
-  /** Simulates 500 secrets per second, so that the request window fills and drains realistically. */
+  /** Simulates 500 secrets per second, so that the deduplication window fills and drains realistically. */
   private static final long BETWEEN_BATCHES = 64_000_000;
   private static final int BATCH = 32;
   /** Secret {@code i} is in tenant {@code i % TENANTS}. */

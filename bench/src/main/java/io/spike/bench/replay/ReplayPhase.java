@@ -47,7 +47,7 @@ public final class ReplayPhase {
     }
   }
 
-  /** Replay A: the Raft log through decide, as on a node with an empty store. Then takes a snapshot. */
+  /** Validates and applies each proposal of the Raft log, as a node with an empty store does. Then takes a snapshot. */
   private static void raft(Path file, Path directory, int heldBack) throws IOException {
     try (LogStore store = LogStore.open(directory.resolve(STORE))) {
       long[] index = {0};
@@ -82,7 +82,7 @@ public final class ReplayPhase {
     print("raft-bytes", Files.size(file));
   }
 
-  /** Replay B: the event log through evolve, without a proposal or payload. */
+  /** Rebuilds the state from the stored events alone, without proposals or payloads. */
   private static void entries(Path directory) throws IOException {
     try (LogStore store = LogStore.open(directory.resolve(STORE))) {
       LogState live = store.state();

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Checks the audit log against the promises of docs/audit.md, "What is recorded". */
+/**
+ * Checks that the cluster's audit log has a record of each write, read and denial that the clients saw, as
+ * docs/audit.md promises under "What is recorded".
+ */
 public final class AuditChecker implements Checker {
 
   private static final String READ = "secret get";

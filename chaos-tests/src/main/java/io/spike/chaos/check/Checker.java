@@ -4,6 +4,7 @@ import io.spike.chaos.history.History;
 import java.io.IOException;
 import java.util.List;
 
+/** Checks one property of the history that a fault test recorded. */
 @FunctionalInterface
 public interface Checker {
 

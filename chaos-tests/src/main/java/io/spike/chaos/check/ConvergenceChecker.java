@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that all nodes end with the same log, and serve the newest version of each register from their own copy. */
+/**
+ * Checks that all nodes end with the same log, and serve the latest version of each register (a secret that the clients
+ * read and write concurrently) from their own copy.
+ */
 public final class ConvergenceChecker implements Checker {
 
   @Override

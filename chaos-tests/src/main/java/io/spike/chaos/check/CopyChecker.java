@@ -7,7 +7,10 @@ import io.spike.chaos.history.Seconds;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checks that no sequence of starts destroys a copy of the data, and that no node's status leads an operator to do so. */
+/**
+ * After some nodes lose their disks, checks that restarts in any order leave the other nodes' data intact, and that no
+ * node's status misleads an operator into destroying it.
+ */
 public final class CopyChecker implements Checker {
 
   @Override

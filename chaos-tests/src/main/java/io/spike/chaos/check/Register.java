@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The sequential model of a secret. Version 0 means that it does not exist. */
+/**
+ * The model of a secret that linearizability is checked against: a versioned read-write register. Version 0 means that
+ * it does not exist.
+ */
 record Register(long version, Map<String, String> data) {
 
   static final Register EMPTY = new Register(0, Map.of());

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Polls for a condition. */
 public final class Await {
 
-  /** A node that has installed a snapshot serves only after an erasure, which a scrub can delay by a minute. */
+  /** After a snapshot install, a node first erases destroyed values from its files, which can take a minute. */
   public static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration INTERVAL = Duration.ofMillis(200);
 

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** Nexus nodes and three Keepers on a {@link Backend}. Thread-safe. */
+/**
+ * The cluster of a fault test: Nexus nodes (the Raft members) and three Keepers (which hold the root key's shards), run
+ * on a {@link Backend}. Thread-safe.
+ */
 public final class Cluster {
 
   /** On the sandbox's private tmpfs. */

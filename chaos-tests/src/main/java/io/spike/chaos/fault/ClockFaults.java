@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 
+/** Faults that make a node's wall clock jump forward or back. */
 final class ClockFaults {
 
   /** Offsets are powers of two, from two seconds to over two hours. */

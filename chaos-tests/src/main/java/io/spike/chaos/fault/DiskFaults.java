@@ -11,9 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+/** Disk faults: a full disk, a flipped bit, a replaced disk and a power failure. */
 final class DiskFaults {
 
-  /** The documented 50 ms, plus a margin for a flush that waits for the CPU. */
+  /** How long an audit record may stay unflushed: the documented 50 ms, plus a margin for a busy CPU. */
   private static final Duration UNFLUSHED = Duration.ofSeconds(1);
   /** Access records reach the log within a second, if the node has a leader; plus a margin. */
   static final Duration NOT_IN_LOG = Duration.ofSeconds(3);

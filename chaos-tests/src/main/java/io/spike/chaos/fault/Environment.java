@@ -7,7 +7,7 @@ import io.spike.chaos.history.Recorder;
 import java.nio.file.Path;
 
 /**
- * What faults act on.
+ * The cluster under test and the tools that a fault uses to observe and control it.
  *
  * @param launcher the {@code spike} script of the build under test, which is also the target of an upgrade
  */

@@ -6,6 +6,7 @@ import io.spike.identity.dev.DevAuthority;
 import java.io.IOException;
 import java.time.Instant;
 
+/** Certificate faults: a node's SVID expires, or the CA is rotated. */
 final class IdentityFaults {
 
   private IdentityFaults() {}

@@ -5,6 +5,7 @@ import io.spike.chaos.cluster.Server;
 import java.io.IOException;
 import java.util.List;
 
+/** Faults of the Keepers, the servers that hold the root key's shards in memory and so let nodes unseal. */
 final class KeeperFaults {
 
   private KeeperFaults() {}

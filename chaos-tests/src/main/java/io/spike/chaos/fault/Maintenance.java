@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
-/** What operators do to a running cluster. */
+/** Routine operations that run under load like faults: key rotations, replacing a member, and a snapshot install. */
 final class Maintenance {
 
   private static final int CONFLICT = 409;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
+/** Network faults: partitions, packet loss and delay, and a node that changes its address. */
 final class NetworkFaults {
 
   private static final int FLAPS = 3;

@@ -5,6 +5,7 @@ import io.spike.chaos.cluster.Server;
 import java.io.IOException;
 import java.util.List;
 
+/** Faults that kill, stop or pause a node's process. */
 final class ProcessFaults {
 
   private ProcessFaults() {}

@@ -59,7 +59,7 @@ final class Restores {
   }
 
   /**
-   * Replaces the stopped nodes' data with a backup. The cluster ID stays, so only their histories tell the two clusters apart.
+   * Replaces the stopped nodes' data with a backup. The restored cluster keeps the old cluster ID.
    *
    * @param flags for {@code spike operator backup restore}
    */

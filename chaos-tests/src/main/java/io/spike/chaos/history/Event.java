@@ -3,7 +3,11 @@ package io.spike.chaos.history;
 import java.util.List;
 import java.util.Map;
 
-/** One line of a history. */
+/**
+ * Something that happened during a fault test, written as one JSON line of its history. Times are nanoseconds since the
+ * start; {@code call} is when a request was first sent. A register is a secret that clients read and write
+ * concurrently.
+ */
 public sealed interface Event {
 
   /**

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The events of a run, in the order in which they ended. */
+/** Everything that a fault test recorded, such as requests, faults and elections, in the order in which it ended. */
 public record History(List<Event> events) {
 
   public <E extends Event> Stream<E> of(Class<E> type) {

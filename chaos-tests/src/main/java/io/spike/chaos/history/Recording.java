@@ -2,7 +2,10 @@ package io.spike.chaos.history;
 
 import java.util.Locale;
 
-/** The audit recording modes. Each has a tenant of the same name. */
+/**
+ * The test's tenants, one for each audit recording mode and named after it. {@code FOLDED} aggregates repeated reads
+ * into one record, {@code FULL} records each read, and {@code STRICT} commits the record before it responds.
+ */
 public enum Recording {
   FOLDED, FULL, STRICT;
 

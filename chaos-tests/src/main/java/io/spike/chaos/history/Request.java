@@ -3,7 +3,7 @@ package io.spike.chaos.history;
 import java.util.Map;
 
 /**
- * What a client asked for.
+ * A client's request, as recorded in the history of a fault test.
  *
  * @param key a secret's path; for a list, a folder; for a revocation workload, the name of the access that is revoked
  * @param id the request ID, unique in the run

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 
-/** Draws the latency of each operation on a register over time, with fault windows and leader changes, as SVG. */
+/** Draws the latency of each read and write over time, with fault windows and leader changes, as SVG. */
 public final class LatencyPlot {
 
   private static final long SECOND = 1_000_000_000;

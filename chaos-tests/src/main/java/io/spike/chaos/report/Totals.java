@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * The size of one or several runs.
+ * Summary statistics of one or several fault test runs.
  *
  * @param underLoad from the first request to the last request on a register
  * @param longestPause between acknowledged writes, not counting outages

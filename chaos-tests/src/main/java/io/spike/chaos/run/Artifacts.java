@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** What runs need besides the distribution. Building it may download packages, so it happens outside the sandbox. */
+/**
+ * Locates and builds what a fault test needs besides the distribution: the container image, an earlier release and the
+ * Porcupine checker. Building may download packages, so it happens outside the sandbox.
+ */
 record Artifacts(Path root) {
 
   Path launcher() {

@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /**
- * The command line.
+ * The parsed command line of scripts/chaos.sh.
  *
  * @param runs how many consecutive seeds each scenario gets
  * @param release the commit that the upgrade scenario starts from

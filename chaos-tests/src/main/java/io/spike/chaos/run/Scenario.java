@@ -82,7 +82,7 @@ enum Scenario {
     return this != LOST_DISKS || seed / 2 % 2 == 1;
   }
 
-  /** Whether the first erasure, and so its snapshot, must precede the faults. */
+  /** Whether the faults wait until each node has erased destroyed values from its files, which takes a snapshot. */
   boolean waitsForErasure() {
     return this == BLACKOUT || this == LOST_DISKS;
   }

@@ -30,7 +30,7 @@ record AuditLog(Cluster cluster, Operator operator, Recorder recorder) {
     } while (!after.isEmpty());
   }
 
-  /** A journal enters the log in order per tenant, so it has been emptied once a new read appears there. */
+  /** A node's buffered records enter the log in order per tenant, so all have arrived once a new read appears there. */
   private void awaitJournal(Server node) throws IOException, InterruptedException {
     Await.until("the access records of " + node + " are in the log", () -> {
       boolean all = true;

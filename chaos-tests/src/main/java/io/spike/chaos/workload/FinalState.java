@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads the registers after the run, as a superuser, so that the audit log tells these reads from the workloads'. */
+/**
+ * Records every stored version of the test's secrets, and each node's copy, after the run. Reads as a superuser, so
+ * that the audit log distinguishes these reads from the workloads'.
+ */
 final class FinalState {
 
   private static final Duration CONVERGENCE = Duration.ofSeconds(30);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** All workloads, running together. */
+/** Starts and stops all client workloads of a fault test, and records the cluster's final state. */
 public final class Load implements AutoCloseable {
 
   private static final String APPLICATION = "/workload/application";
@@ -76,7 +76,7 @@ public final class Load implements AutoCloseable {
     }
   }
 
-  /** The first destroy starts an erasure at once, and that takes a snapshot. */
+  /** Separate from {@link #start}, because the first destroy makes nodes erase its value and so take a snapshot. */
   public void startDestroying(Random random) {
     clients.start(destroys, random);
   }

@@ -2,7 +2,11 @@ package io.spike.chaos.workload;
 
 import java.util.Random;
 
-/** @param rate the requests per second of all clients together, if responses took no time */
+/**
+ * Spaces out the clients' requests to approximate a total rate.
+ *
+ * @param rate the requests per second of all clients together, if responses took no time
+ */
 record Pace(int rate) {
 
   /** Pauses for a random time, so that a client which sends {@code requests} between pauses gets this share of the rate. */

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Watches the registers under a prefix, and resumes on a random node every few seconds. */
+/** Watches the test's secrets under a prefix, records each change, and resumes on a random node every few seconds. */
 final class Watcher implements Activity {
 
   private static final int POSITION_LOST = 410;

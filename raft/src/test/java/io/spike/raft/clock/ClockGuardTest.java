@@ -39,7 +39,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void synchronizedClocksUseLeaderTime() {
+  void entriesUseLeaderTimeWhenClocksAgree() {
     beginTerm();
     observe("b", NOW + TOLERANCE / 2);
     observe("c", NOW - TOLERANCE / 2);
@@ -59,7 +59,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void fastLeaderIsClampedToPeersPlusTolerance() {
+  void leaderClockAheadIsClampedToPeerTimePlusTolerance() {
     own = NOW + DAY;
     beginTerm();
     observe("b", NOW);
@@ -70,7 +70,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void singleFastPeerIsIgnoredAndIneligible() {
+  void singlePeerWithClockAheadIsIgnoredAndIneligibleAsLeader() {
     beginTerm();
     observe("b", NOW + DAY);
     assertThat(stamp()).isEqualTo(NOW);
@@ -82,7 +82,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void slowLeaderUsesOwnTimeAndReportsLag() {
+  void leaderWithClockBehindUsesOwnTimeAndReportsSkew() {
     own = NOW - DAY;
     beginTerm();
     observe("b", NOW);
@@ -92,7 +92,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void peerClocksAdvanceByMonotonicTime() {
+  void peerClockEstimatesAdvanceWithMonotonicTime() {
     beginTerm();
     observe("b", NOW);
     observe("c", NOW);
@@ -102,7 +102,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void sampleUsesRoundTripMidpointUnlessTooSlow() {
+  void peerClockSampleUsesRoundTripMidpointUnlessResponseIsTooSlow() {
     own = NOW + DAY;
     beginTerm();
     guard.recordClock("b", NOW, monotonic - ClockGuard.MAX_ROUND_TRIP.toNanos() - 1);
@@ -112,7 +112,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void peersArePolledOncePerTerm() {
+  void peerClocksArePolledOncePerTerm() {
     AtomicInteger polls = new AtomicInteger();
     own = NOW + DAY;
     for (long term : new long[]{1, 1, 2, 2, 2}) {
@@ -131,7 +131,7 @@ class ClockGuardTest {
   }
 
   @Test
-  void nonVotersAreIgnored() {
+  void clocksOfNonVotersAreIgnored() {
     beginTerm();
     own = NOW + DAY;
     observe("x", NOW);

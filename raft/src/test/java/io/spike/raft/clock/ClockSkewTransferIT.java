@@ -69,7 +69,7 @@ class ClockSkewTransferIT {
 
   @ParameterizedTest
   @ValueSource(longs = {1, -1})
-  void skewedLeaderKeepsTimeAndTransfersLeadership(long days, @TempDir Path directory) throws Exception {
+  void skewedLeaderWritesNoFutureTimestampsAndTransfersLeadership(long days, @TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.self().equals(SKEWED) ? shifted(settings, Duration.ofDays(days)) : settings)) {
       Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> tryMakeSkewedLeader(cluster));
@@ -91,7 +91,7 @@ class ClockSkewTransferIT {
   }
 
   @Test
-  void transfersOncePerTermWhenCandidateBecomesEligible() {
+  void skewedLeaderTransfersLeadershipOncePerTermWhenCandidateIsEligible() {
     AtomicBoolean eligible = new AtomicBoolean();
     ClockSkewTransfer guard = new ClockSkewTransfer(dayAhead(), new TransferCandidates(_ -> eligible.get() ? 1 : 0),
         "a");

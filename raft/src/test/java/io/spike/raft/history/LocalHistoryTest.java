@@ -37,13 +37,13 @@ class LocalHistoryTest {
       "an unfinished restore beside a survivor, b::data, :01:data, false",
       "data from an older version, ::data, a:01:data, true",
       "data from an older version and a lost disk, ::data, b::empty, false"})
-  void matchesOnlySameLog(String description, String one, String other, boolean expected) {
+  void lineagesMatchOnlyIfTheyCanBelongToSameLog(String description, String one, String other, boolean expected) {
     assertThat(History.decode(one).matches(History.decode(other))).as(description).isEqualTo(expected);
     assertThat(History.decode(other).matches(History.decode(one))).as(description).isEqualTo(expected);
   }
 
   @Test
-  void followerHasDataOnlyAfterCommit() throws IOException {
+  void followerIsMarkedAsHoldingDataOnlyAfterCommit() throws IOException {
     LocalHistory follower = node(History.empty(), false);
     History leader = History.empty();
 
@@ -58,7 +58,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void leaderWithoutDataChoosesOneTokenPerTerm() throws IOException {
+  void leaderWithEmptyLogGeneratesOneLineageIdPerTerm() throws IOException {
     History inherited = History.empty();
     LocalHistory leader = node(inherited, false);
 
@@ -70,7 +70,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void olderVersionsAreRejectedAfterFullUpgrade() throws IOException {
+  void peersWithoutLineageIdAreRejectedAfterAllNodesUpgrade() throws IOException {
     assertThat(node(DATA, false).follow(null, () -> true)).isEmpty();
     assertThat(saved()).isEqualTo(DATA);
 
@@ -81,7 +81,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void unidentifiedDataAdoptsNewerLeaderHistory() throws IOException {
+  void nodeWithPreUpgradeDataAdoptsLeadersLineageId() throws IOException {
     LocalHistory follower = node(History.empty(), false);
 
     assertThat(follower.follow(null, () -> true)).isEmpty();
@@ -91,7 +91,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void yieldedNodeRejectsFormerGroup() throws IOException {
+  void emptyNodeRejectsFormerClusterAfterFindingOneWithData() throws IOException {
     History group = History.empty();
     LocalHistory node = node(group, false);
 
@@ -102,7 +102,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void everyFlippedBitIsDetected() throws IOException {
+  void everyFlippedBitInLineageFileIsDetected() throws IOException {
     node(DATA, true);
     Path file = directory.resolve("history");
     byte[] intact = Files.readAllBytes(file);
@@ -115,7 +115,7 @@ class LocalHistoryTest {
   }
 
   @Test
-  void stampSurvivesSerialization() throws IOException {
+  void lineageIdInRaftRequestSurvivesSerialization() throws IOException {
     RaftRpcRequestProto request = RaftRpcRequestProto.newBuilder().setCallId(7).build();
 
     assertThat(HistoryStamp.read(request)).isNull();

@@ -18,7 +18,7 @@ public class InheritanceTest {
   }
 
   @Test
-  void markerPersistsUntilLatestDataIsErased(@TempDir Path directory) throws IOException {
+  void markerSurvivesRestartUntilErasureCoversLatestReceivedFiles(@TempDir Path directory) throws IOException {
     RaftSettings settings = settings(directory);
     Inheritance inheritance = new Inheritance(settings);
     assertThat(inheritance.newest()).isZero();

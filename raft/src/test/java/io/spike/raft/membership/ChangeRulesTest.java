@@ -55,7 +55,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void olderGenerationIsRejectedAndNewerAccepted() {
+  void replacementIsRejectedForOlderNodeIncarnationAndAllowedForNewer() {
     View replaced = view(Set.of("a", "b", "c.3"), healthy("b", NEEDED), unreachable("c"));
     assertThat(ChangeRules.checkDiscard(peer("c.2"), replaced)).get().asString().contains("generation 3");
     assertThat(ChangeRules.checkDiscard(peer("c"), replaced)).isPresent();
@@ -67,7 +67,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void nonMemberLeaderAndRunningNodeAreNotReplaceable() {
+  void replacingNonMemberOrLeaderOrRunningNodeIsRejected() {
     assertThat(ChangeRules.checkDiscard(peer("d"), THREE)).get().asString().contains("node 'd' is not a member");
     assertThat(ChangeRules.checkDiscard(peer("a"), THREE)).get().asString()
         .contains("the current leader has the same node ID");
@@ -104,7 +104,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void onlyReachableSuccessorMayJoin() {
+  void replacementNodeMayJoinOnlyIfReachableAndNewer() {
     Set<String> voters = Set.of("a", "b", "c");
     PeerReport slow = healthy("b", NEEDED - 500);
     assertThat(ChangeRules.checkJoin(peer("c.1"), view(voters, slow, healthy("c.1", -1)))).isEmpty();
@@ -115,7 +115,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void addRequiresQuorumOfEnlargedGroup() {
+  void addingMemberRequiresQuorumOfEnlargedCluster() {
     assertThat(ChangeRules.checkAdd(peer("d.7"), THREE)).as("three of four are healthy").isEmpty();
     assertThat(ChangeRules.checkAdd(peer("c.7"), THREE)).get().asString().contains("is already a member");
     View lost = view(Set.of("a", "b", "c", "d", "e"), healthy("b", NEEDED), healthy("c", NEEDED), unreachable("d"),
@@ -128,7 +128,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void removeMustPreserveQuorum() {
+  void removingMemberMustPreserveQuorum() {
     assertThat(ChangeRules.checkRemove("c", THREE)).as("the unreachable member").isEmpty();
     assertThat(ChangeRules.checkRemove("b", THREE)).get().asString().contains("c is unreachable");
     assertThat(ChangeRules.checkRemove("d", THREE)).get().asString().contains("node 'd' is not a member");
@@ -136,7 +136,7 @@ class ChangeRulesTest {
   }
 
   @Test
-  void peerNameRoundTripsWithGeneration() {
+  void peerNameRoundTripsWithIncarnationNumber() {
     assertThat(peer("nexus-3")).isEqualTo(new PeerName("nexus-3", 0)).hasToString("nexus-3");
     assertThat(peer("nexus-3.12")).isEqualTo(new PeerName("nexus-3", 12)).hasToString("nexus-3.12");
   }

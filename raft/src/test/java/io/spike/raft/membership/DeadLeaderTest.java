@@ -28,7 +28,7 @@ class DeadLeaderTest {
   }
 
   @Test
-  void majorityMustSuspectLeader() {
+  void leaderIsDeclaredDeadOnlyIfMajoritySuspectsIt() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
     assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a")))).isFalse();
     assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("b")))).isTrue();
@@ -36,7 +36,7 @@ class DeadLeaderTest {
   }
 
   @Test
-  void otherTermsDuplicatesAndNonVotersDoNotCount() {
+  void reportsFromOtherTermsDuplicatesAndNonVotersDoNotCount() {
     Voters voters = new Voters(Set.of("a", "b", "c"), Set.of());
     assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), finding("b", TERM + 1, true, true, 10)))).isFalse();
     assertThat(DeadLeader.isAgreed(voters, TERM, List.of(gone("a"), gone("a")))).isFalse();
@@ -53,7 +53,7 @@ class DeadLeaderTest {
   }
 
   @Test
-  void candidatesRankByLogThenEligibilityThenName() {
+  void electionCandidatesRankByLogLengthThenEligibilityThenName() {
     Finding mine = finding("b", TERM, true, true, 10);
     assertThat(DeadLeader.countAhead(mine, List.of(finding("a", TERM, true, true, 9)))).isZero();
     assertThat(DeadLeader.countAhead(mine, List.of(finding("c", TERM, true, true, 11)))).isEqualTo(1);
@@ -64,7 +64,7 @@ class DeadLeaderTest {
   }
 
   @Test
-  void candidateRanksAreAlwaysDistinct() {
+  void electionCandidatesNeverTieInRank() {
     Random random = new Random(41);
     for (int round = 0; round < 10_000; round++) {
       List<Finding> all = new ArrayList<>();

@@ -103,7 +103,7 @@ class LeaderWatchIT {
   }
 
   @Test
-  void singleRefusedFollowerDoesNotDeposeLeader(@TempDir Path directory) throws IOException {
+  void oneFollowerUnableToConnectDoesNotDeposeLeader(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = startWithLongTimeout(directory)) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
@@ -117,7 +117,7 @@ class LeaderWatchIT {
   }
 
   @Test
-  void immediateLeaderRestartEndsTermWithoutDataLoss(@TempDir Path directory) throws IOException {
+  void immediateLeaderRestartStartsNewTermWithoutDataLoss(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = startWithLongTimeout(directory)) {
       String leader = cluster.leader();
       cluster.write(leader, "before");
@@ -133,7 +133,7 @@ class LeaderWatchIT {
   }
 
   @Test
-  void silentLeaderIsLeftToElectionTimeout(@TempDir Path directory) throws IOException {
+  void unresponsiveLeaderIsNotReplacedBeforeElectionTimeout(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = startWithLongTimeout(directory, TIMEOUT.multipliedBy(2))) {
       String leader = cluster.leader();
       long term = cluster.node(leader).status().term();
@@ -149,7 +149,7 @@ class LeaderWatchIT {
   }
 
   @Test
-  void onlyRefusedConnectionCountsAsDead() throws IOException {
+  void leaderCountsAsDeadOnlyIfItRefusesConnections() throws IOException {
     List<Socket> waiting = new ArrayList<>();
     try (HeldPorts ports = new HeldPorts()) {
       int port = ports.next();

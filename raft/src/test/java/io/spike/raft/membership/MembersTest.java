@@ -27,7 +27,7 @@ class MembersTest {
   }
 
   @Test
-  void clientsFollowRaftConfiguration() {
+  void peerConnectionsFollowRaftConfigurationChanges() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Members members = new Members("one", List.of(ONE, TWO), member -> client(member, timer))) {
       List<String> connected = new ArrayList<>();
@@ -46,7 +46,7 @@ class MembersTest {
   }
 
   @Test
-  void announcedAddressOverridesSettingsAndLog() {
+  void addressAnnouncedByPeerOverridesSettingsAndRaftConfiguration() {
     try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         Members members = new Members("one", List.of(ONE, TWO), member -> client(member, timer))) {
       assertThat(members.updateAddress("two", "10.0.0.9:2")).isTrue();

@@ -132,7 +132,7 @@ class ReplacementsIT {
   }
 
   @Test
-  void requiredIndexResetsIfRequesterMayHaveNewerEntries() {
+  void catchUpTargetResetsIfReplacedNodeMayHaveNewerEntries() {
     BusyLeader group = new BusyLeader();
     assertThat(group.isApproved()).isFalse();
     group.advance(1000);
@@ -149,7 +149,7 @@ class ReplacementsIT {
   }
 
   @Test
-  void leaderTracksTimeSinceLastResponse(@TempDir Path directory) throws IOException {
+  void leaderTracksTimeSinceEachFollowersLastResponse(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       String name = cluster.follower();
       String leader = cluster.leader();

@@ -12,7 +12,7 @@ class ListenHostTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "localhost", "::1"})
-  void loopbackHostIsKept(String host) {
+  void loopbackHostIsUsedAsBindAddress(String host) {
     assertThat(ListenHost.of(host)).isEqualTo(host);
   }
 
@@ -23,7 +23,7 @@ class ListenHostTest {
   }
 
   @Test
-  void ownHostnameOnLoopbackBindsAllInterfaces() throws UnknownHostException {
+  void ownHostnameResolvingToLoopbackBindsAllInterfaces() throws UnknownHostException {
     InetAddress own = InetAddress.getLocalHost();
     assertThat(ListenHost.of(own.getHostName())).isEqualTo(own.isLoopbackAddress() ? "0.0.0.0" : own.getHostName());
   }

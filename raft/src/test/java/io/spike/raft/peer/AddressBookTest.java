@@ -25,7 +25,7 @@ class AddressBookTest {
   private final AtomicInteger lookups = new AtomicInteger();
 
   @Test
-  void addressChangeAffectsOnlyIdleChannels() throws Exception {
+  void peerAddressChangeAffectsOnlyIdleGrpcChannels() throws Exception {
     Server before = server();
     Server after = server();
     int oldPort = before.getPort();

@@ -77,7 +77,7 @@ class AddresseeGuardTest {
   }
 
   @Test
-  void ownGenerationAndNonRatisMessagesPass() {
+  void messagesForThisNodeIncarnationAndNonRaftMessagesAreDelivered() {
     RecordingCall call = new RecordingCall();
     Object append = AppendEntriesRequestProto.newBuilder().setServerRequest(to("nexus-3.1")).build();
     assertThat(deliver(call, append, "a peer request")).containsExactly(append, "a peer request");
@@ -85,7 +85,7 @@ class AddresseeGuardTest {
   }
 
   @Test
-  void singleNodeClusterRejectsRatisMessages() {
+  void singleNodeClusterRejectsRaftMessages() {
     RecordingCall call = new RecordingCall();
     Object vote = RequestVoteRequestProto.newBuilder().setServerRequest(to("nexus-3.1")).build();
     assertThat(deliver(true, call, "a peer request", vote)).containsExactly("a peer request");
@@ -94,7 +94,7 @@ class AddresseeGuardTest {
   }
 
   @Test
-  void messageForAnotherGenerationClosesCall() {
+  void messageForAnotherNodeIncarnationClosesGrpcCall() {
     for (Object foreign : List.of(AppendEntriesRequestProto.newBuilder().setServerRequest(to("nexus-3")).build(),
         RequestVoteRequestProto.newBuilder().setServerRequest(to("nexus-3.2")).build())) {
       RecordingCall call = new RecordingCall();

@@ -36,7 +36,7 @@ class PeerClientTest {
   }
 
   @Test
-  void leaderChangeCancelsOnlyProposals() throws Exception {
+  void leaderChangeCancelsPendingProposalsButNotOtherRequests() throws Exception {
     try (var silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         var timer = new ScheduledThreadPoolExecutor(1);
         var channel = new PeerChannel("127.0.0.1:" + silent.getLocalPort(), null,

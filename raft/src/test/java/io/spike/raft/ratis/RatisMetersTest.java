@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RatisMetersTest {
 
   @Test
-  void metricsUseNodeNamesWithoutGeneration() {
+  void metricsUseNodeNamesWithoutIncarnationSuffix() {
     SegmentedRaftLogMetrics log = new SegmentedRaftLogMetrics(
         RaftGroupMemberId.valueOf(RaftPeerId.valueOf("meter-4.2"), RaftGroupId.randomId()));
     try {

@@ -40,7 +40,7 @@ class RatisSettingsTest {
   }
 
   @Test
-  void ratisReadsBackEverySetting() {
+  void everyRatisPropertyHasExpectedValue() {
     Map<String, Object> actual = new TreeMap<>();
     actual.put("storage.dir", RaftServerConfigKeys.storageDir(PROPERTIES).toString());
     actual.put("free", RaftServerConfigKeys.storageFreeSpaceMin(PROPERTIES).getSize());

@@ -21,7 +21,7 @@ class StuckFollowerTest {
   }
 
   @Test
-  void healthyCheckResetsCount() {
+  void healthyCheckResetsFailureCount() {
     for (RoleInfoProto healthy : new RoleInfoProto[]{follower(0, 60_000), follower(3, 200),
         RoleInfoProto.newBuilder().setLeaderInfo(LeaderInfoProto.getDefaultInstance()).build()}) {
       for (int i = 1; i < StuckFollower.CHECKS; i++) {

@@ -47,13 +47,13 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void voterRequestInCurrentTermSkipsRound() {
+  void followerRequestInCurrentTermNeedsNoExtraQuorumCheck() {
     assertThat(reads.confirm("b", TERM)).isCompletedWithValue(APPLIED);
     assertThat(group.contacted).isEmpty();
   }
 
   @Test
-  void roundRunsUnlessRequesterCompletesQuorum() throws Exception {
+  void leaderPollsPeersUnlessItAndRequesterFormQuorum() throws Exception {
     for (long term : new long[]{TERM - 1, TERM + 1}) {
       assertRunsRound(() -> reads.confirm("b", term));
     }
@@ -67,7 +67,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void nonLeaderRejectsConfirmation() {
+  void nonLeaderRejectsReadIndexRequest() {
     group.leads = false;
     assertThatThrownBy(() -> reads.confirm("b", TERM).get(20, TimeUnit.SECONDS)).cause()
         .isInstanceOfSatisfying(UnavailableException.class,
@@ -75,7 +75,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void lastResponderIsContactedFirst() throws Exception {
+  void peerThatConfirmedPreviousReadIsContactedFirst() throws Exception {
     group.silent.add("c");
     assertThat(runRound()).containsExactlyInAnyOrder("b", "c");
     assertThat(runRound()).containsExactly("b");
@@ -86,7 +86,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void lateResponderIsNotPreferred() throws Exception {
+  void peerThatRespondedLateIsNotContactedFirst() throws Exception {
     CompletableFuture<Long> late = new CompletableFuture<>();
     group.responses.put("c", late);
     assertThat(runRound()).containsExactlyInAnyOrder("b", "c");
@@ -95,7 +95,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void preferredPeerFailureFallsBackImmediately() throws Exception {
+  void failureOfPreferredPeerFallsBackToOtherPeerImmediately() throws Exception {
     group.silent.add("c");
     runRound();
     group.silent.clear();
@@ -115,7 +115,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void roundStartFailureDoesNotBlockLaterReads() throws Exception {
+  void failureToStartQuorumCheckDoesNotBlockLaterReads() throws Exception {
     for (Runnable fault : List.<Runnable>of(() -> group.brokenVoters = true, () -> group.brokenLeads = true)) {
       fault.run();
       assertThatThrownBy(() -> reads.confirm().get(20, TimeUnit.SECONDS)).cause()
@@ -127,7 +127,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void leaderRequestFailureDoesNotBlockLaterReads() throws Exception {
+  void failedRequestToLeaderDoesNotBlockLaterFollowerReads() throws Exception {
     AtomicBoolean broken = new AtomicBoolean(true);
     FollowerReads follower = new FollowerReads(_ -> {
       if (broken.get()) {
@@ -142,7 +142,7 @@ class ConfirmedReadsTest {
   }
 
   @Test
-  void fiveVotersAlwaysContactAllPeers() throws Exception {
+  void leaderOfFiveVotersAlwaysContactsAllPeers() throws Exception {
     group.voters = new Voters(Set.of("a", "b", "c", "d", "e"), Set.of());
     for (int round = 0; round < 3; round++) {
       assertThat(runRound()).hasSize(4);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KnownMembersTest {
 
   @Test
-  void combinesGroupAndConfiguredMembers(@TempDir Path directory) throws IOException {
+  void combinesSavedRaftMembersWithConfiguredOnes(@TempDir Path directory) throws IOException {
     RaftSettings settings = InheritanceTest.settings(directory);
     Member self = settings.me();
     Member moved = new Member("a", "127.0.0.1:9");

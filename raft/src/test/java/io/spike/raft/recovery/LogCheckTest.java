@@ -54,7 +54,7 @@ public class LogCheckTest {
   }
 
   @Test
-  void intactSegmentScansWithoutFault() {
+  void intactSegmentScansWithoutError() {
     assertThat(LogCheck.scan(segment(10, 2000, 300))).satisfies(scan -> {
       assertThat(scan.records()).isEqualTo(3);
       assertThat(scan.fault()).isNull();
@@ -63,7 +63,7 @@ public class LogCheckTest {
   }
 
   @Test
-  void lastRecordWithMissingSectorsIsTorn() {
+  void lastRecordWithMissingSectorsIsTreatedAsTornWrite() {
     byte[] whole = segment(700, 5000);
     int from = LogCheck.scan(segment(700)).end();
     int to = LogCheck.scan(whole).end();
@@ -94,7 +94,7 @@ public class LogCheckTest {
   }
 
   @Test
-  void holeBeforeLastRecordIsNotTorn() {
+  void zeroedSectorBeforeLastRecordIsNotTreatedAsTornWrite() {
     byte[] bad = segment(700, 5000, 900);
     Arrays.fill(bad, 2048, 2560, (byte) 0);
     assertThat(LogCheck.scan(bad).isTorn()).isFalse();
@@ -147,7 +147,7 @@ public class LogCheckTest {
    */
   @ParameterizedTest
   @CsvSource({"2,11,true", "2,12,false", "3,12,false", "3,13,false", "2,9,true", "3,9,false", "2,7,true", "1,6,true"})
-  void logIsKeptOnlyIfItContinuesSnapshot(long term, long index,
+  void logIsKeptOnlyIfContiguousWithSnapshot(long term, long index,
       boolean stays, @TempDir Path log) throws IOException {
     Files.writeString(log.resolve("raft-meta"), "term=3\nvotedFor=nexus-1\n");
     Files.write(log.resolve("log_8-9"), entries(8, 2, 2));

@@ -144,7 +144,7 @@ class StoreRebuildIT {
 
   @ParameterizedTest
   @EnumSource
-  void damagedStoreIsRebuiltUnderSameId(Damage damage, @TempDir Path directory) throws IOException {
+  void damagedStoreIsRebuiltUnderSameNodeId(Damage damage, @TempDir Path directory) throws IOException {
     try (TestCluster cluster = cluster(directory);
         Running first = start(cluster, directory, "node-1");
         Running second = start(cluster, directory, "node-2")) {

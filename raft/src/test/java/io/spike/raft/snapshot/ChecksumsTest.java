@@ -19,7 +19,7 @@ class ChecksumsTest {
   }
 
   @Test
-  void sharedTableIsChecksummedOnce(@TempDir Path directory) throws IOException {
+  void sstFileSharedBySnapshotsIsChecksummedOnce(@TempDir Path directory) throws IOException {
     Path table = write(directory.resolve("000007.sst"), "rows");
     int sum = checksums.of(table);
     // RocksDB never does this; it shows whether the file was read.
@@ -35,7 +35,7 @@ class ChecksumsTest {
   }
 
   @Test
-  void replacedTableAndMutableFileAreReread(@TempDir Path directory) throws IOException {
+  void replacedSstFileAndMutableFileAreChecksummedAgain(@TempDir Path directory) throws IOException {
     Path table = write(directory.resolve("000007.sst"), "rows");
     Path current = write(directory.resolve("CURRENT"), "MANIFEST-1");
     int sum = checksums.of(table);

@@ -104,7 +104,7 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void erasureWaitsOnlyBrieflyForStalledPeer() throws IOException {
+  void deletingOldSnapshotWaitsOnlyBrieflyForStalledDownload() throws IOException {
     AtomicLong now = new AtomicLong();
     SnapshotDirectory snapshots = new SnapshotDirectory(directory.resolve("c/sm"), directory.resolve("c/tmp"),
         now::get);
@@ -143,7 +143,7 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void fileInLocalSnapshotIsLinked() throws IOException {
+  void fileAlreadyInLocalSnapshotIsHardLinkedInsteadOfDownloaded() throws IOException {
     adopt(source, AT, "same", random(100));
     Path mine = adopt(own, new RaftPosition(2, 100), "same", random(100));
     fetcher.fetch(400, List.of("a"));
@@ -174,7 +174,7 @@ class SnapshotFetcherTest {
   }
 
   @Test
-  void misaddressedRequestIsRejected() {
+  void requestAddressedToAnotherNodeIsRejected() {
     assertThatThrownBy(() -> fetcher.fetch(400, List.of("b"))).hasMessageContaining("this is node a");
   }
 }

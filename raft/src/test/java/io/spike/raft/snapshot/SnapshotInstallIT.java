@@ -72,7 +72,7 @@ class SnapshotInstallIT {
   }
 
   @Test
-  void sizeTriggersSnapshotAndPurgesOldFiles(@TempDir Path directory) throws IOException {
+  void logSizeThresholdTriggersSnapshotAndPurgesOldFiles(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, SnapshotInstallIT::withSmallLog)) {
       String leader = cluster.leader();
       Path group = directory.resolve(leader).resolve("raft")

@@ -200,7 +200,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void byteOrEntryThresholdRequestsOneSnapshot(@TempDir Path directory) throws IOException {
+  void reachingByteOrEntryThresholdTriggersExactlyOneSnapshot(@TempDir Path directory) throws IOException {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply((int) EVERY_ENTRIES - 1);
       node.taker.takeIfDue();
@@ -235,7 +235,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void coverMoreThanAdvancesLogAndTakesSnapshot(@TempDir Path directory) throws IOException {
+  void requestForSnapshotBeyondIndexAdvancesLogAndTakesSnapshot(@TempDir Path directory) throws IOException {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(1);
       node.permits.release();
@@ -246,7 +246,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void timeoutOfEarlierRequestIsRetried(@TempDir Path directory) throws IOException {
+  void snapshotFailedByStaleRatisTimeoutIsRetried(@TempDir Path directory) throws IOException {
     try (StandaloneNode node = new StandaloneNode(directory)) {
       node.apply(3);
       node.permits.release();
@@ -316,7 +316,7 @@ class SnapshotTakerIT {
   }
 
   @Test
-  void ratisTakesPreparedSnapshotOnApplyThread(@TempDir Path directory) throws IOException {
+  void snapshotIsPreparedInBackgroundAndTakenOnApplyThread(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory, TestCluster::stableLeader)) {
       String name = cluster.leader();
       cluster.write(name, "something to cover");

@@ -24,13 +24,13 @@ class AppendFailureTest {
   }
 
   @Test
-  void errorsPossibleAfterAppendLeaveOutcomeUnknown() {
+  void errorsThatMayFollowLogAppendLeaveWriteOutcomeUnknown() {
     assertThat(isOutcomeUnknown(new ResourceUnavailableException("Failed to add a pending write request"))).isTrue();
     assertThat(isOutcomeUnknown(new NotLeaderException(SELF, null, null))).isTrue();
   }
 
   @Test
-  void errorsOnlyBeforeAppendHaveKnownOutcome() {
+  void errorsThatPrecedeLogAppendMeanWriteDefinitelyFailed() {
     assertThat(isOutcomeUnknown(new LeaderNotReadyException(SELF))).isFalse();
     assertThat(isOutcomeUnknown(new LeaderSteppingDownException("is stepping down"))).isFalse();
     assertThat(isOutcomeUnknown(new ServerNotReadyException("is not in RUNNING"))).isFalse();

@@ -9,7 +9,7 @@ class BatchLingerTest {
   private final BatchLinger linger = new BatchLinger();
 
   @Test
-  void expectsMostAcknowledgedWritersToReturn() {
+  void expectedBatchSizeAssumesMostAcknowledgedClientsWriteAgain() {
     assertThat(linger.expected(1, 0)).isEqualTo(1);
     assertThat(linger.expected(1, 1)).isEqualTo(2);
     assertThat(linger.expected(40, 24)).isEqualTo(60);
@@ -17,7 +17,7 @@ class BatchLingerTest {
   }
 
   @Test
-  void absentWritersReduceWaitsToOneIn64() {
+  void lingersOnlyOnceIn64BatchesIfClientsDoNotWriteAgain() {
     int waits = 0;
     for (int entry = 0; entry < 6400; entry++) {
       if (linger.expected(8, 8) > 8) {
@@ -29,7 +29,7 @@ class BatchLingerTest {
   }
 
   @Test
-  void returningWritersRestoreWaiting() {
+  void lingeringResumesWhenClientsWriteAgain() {
     for (int i = 0; i < 10; i++) {
       waitOnce(false);
     }

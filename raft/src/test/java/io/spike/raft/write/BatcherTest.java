@@ -95,7 +95,7 @@ class BatcherTest {
   }
 
   @Test
-  void immediateFollowUpJoinsNextBatch() {
+  void writeSubmittedOnAcknowledgementJoinsNextBatch() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, NEVER);
     CompletableFuture<?> again = batcher.submit(bytes("first")).thenCompose(_ -> batcher.submit(bytes("again")));
@@ -108,7 +108,7 @@ class BatcherTest {
   }
 
   @Test
-  void nextBatchLingersBrieflyForAcknowledgedWriters() throws InterruptedException {
+  void nextBatchWaitsBrieflyForAcknowledgedClientsToWriteAgain() throws InterruptedException {
     ManualLog log = new ManualLog();
     List<Runnable> timers = new ArrayList<>();
     List<Duration> times = new ArrayList<>();
@@ -165,7 +165,7 @@ class BatcherTest {
   }
 
   @Test
-  void emptyBatchCountsAsInFlight() {
+  void inFlightEmptyBatchDelaysNextBatch() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, IMMEDIATELY);
     batcher.nudge();
@@ -177,7 +177,7 @@ class BatcherTest {
   }
 
   @Test
-  void holdAndNudgeEndLinger() {
+  void pausingOrFlushingEndsLingerWait() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, NEVER);
     batcher.submit(bytes("a1"));
@@ -197,7 +197,7 @@ class BatcherTest {
   }
 
   @Test
-  void batchWaitsForItsTimestamp() {
+  void batchIsNotSentUntilItsTimestampIsAvailable() {
     ManualLog log = new ManualLog();
     CompletableFuture<Long> stamp = new CompletableFuture<>();
     Batcher batcher = new Batcher(log::append, () -> true, () -> stamp, IMMEDIATELY, Runnable::run);
@@ -208,7 +208,7 @@ class BatcherTest {
   }
 
   @Test
-  void fullQueueRejectsWithKnownOutcome() {
+  void fullQueueRejectsWriteAsOverloaded() {
     ManualLog log = new ManualLog();
     Batcher batcher = batcher(log, IMMEDIATELY);
     for (int i = 0; i <= Batcher.MAX_QUEUED; i++) {
@@ -222,7 +222,7 @@ class BatcherTest {
   }
 
   @Test
-  void heldProposalsFailAfterLeadershipLoss() {
+  void proposalsQueuedWhilePausedFailAfterLeadershipLoss() {
     ManualLog log = new ManualLog();
     AtomicBoolean leads = new AtomicBoolean(true);
     Batcher batcher = new Batcher(log::append, leads::get, () -> CompletableFuture.completedFuture(1L), IMMEDIATELY,

@@ -28,7 +28,7 @@ class LogPaddingIT {
   private static final String ERASED = "this-shall-be-gone";
 
   @Test
-  void paddingRemovesEarlierEntriesFromAllLogs(@TempDir Path directory) throws Exception {
+  void fillerEntriesLetEveryNodePurgeEarlierRaftEntries(@TempDir Path directory) throws Exception {
     try (TestCluster cluster = TestCluster.started(directory,
         settings -> settings.withSnapshots(64 << 20, 1_000_000, 100).withSegmentBytes(1 << 20))) {
       cluster.write(cluster.leader(), ERASED);
@@ -68,7 +68,7 @@ class LogPaddingIT {
   }
 
   @Test
-  void awaitFollowersEndsOnCatchUpOrTimeout() throws InterruptedException {
+  void waitForFollowersEndsOnCatchUpOrTimeout() throws InterruptedException {
     AtomicInteger checks = new AtomicInteger();
     LogPadding.awaitFollowers(() -> checks.incrementAndGet() == 3, Duration.ofMinutes(1));
     assertThat(checks).hasValue(3);
@@ -82,7 +82,7 @@ class LogPaddingIT {
   }
 
   @Test
-  void followerRejectsPadding(@TempDir Path directory) throws IOException {
+  void followerRejectsRequestToAppendFillerEntries(@TempDir Path directory) throws IOException {
     try (TestCluster cluster = TestCluster.started(directory)) {
       RaftNode follower = cluster.node(cluster.follower());
       assertThatThrownBy(follower::padLog).isInstanceOf(UnavailableException.class).hasMessage(

@@ -17,7 +17,7 @@ class AccessFrameTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7, 64, 100})
-  void eachRecordHasInclusionProofWithItsSalt(int count) {
+  void eachSaltedRecordHasValidMerkleInclusionProof(int count) {
     List<byte[]> records = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       records.add(new AccessRecord("spiffe://a", "cipher encrypt", "p", "rule", "", "r" + i, i, "").encode());

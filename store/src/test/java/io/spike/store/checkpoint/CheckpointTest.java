@@ -70,7 +70,7 @@ class CheckpointTest {
   }
 
   @Test
-  void checkpointSignsAllEarlierEntries() {
+  void checkpointSignsMerkleRootOfAllEarlierEntries() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       long size = f.store.state().sequence();
@@ -90,7 +90,7 @@ class CheckpointTest {
   }
 
   @Test
-  void sealedReplicaTreeMatchesRfcAtEverySize() throws IOException {
+  void sealedReplicaMerkleRootMatchesRfc9162AtEverySize() throws IOException {
     try (StoreFixture f = fixture(); EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
       Random random = new Random(7);
       for (int i = 0; i < 40; i++) {
@@ -113,7 +113,7 @@ class CheckpointTest {
   }
 
   @Test
-  void mismatchedCheckpointIsRejected() {
+  void checkpointWithWrongSizeRootOrSignatureIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       Checkpoint valid = SignedCheckpoint.parse(noteOf(f, c -> c)).orElseThrow().checkpoint();
@@ -139,7 +139,7 @@ class CheckpointTest {
   }
 
   @Test
-  void prematureCheckpointIsRejected() {
+  void checkpointTooSoonOrWithoutNewEntriesIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       byte[] first = validProposal(f);
@@ -159,7 +159,7 @@ class CheckpointTest {
   }
 
   @Test
-  void duplicateInSameBatchIsRejected() {
+  void duplicateCheckpointInSameBatchIsRejected() {
     try (StoreFixture f = fixture()) {
       f.put(0, "a", "{}");
       byte[] checkpoint = validProposal(f);
@@ -171,7 +171,7 @@ class CheckpointTest {
   }
 
   @Test
-  void missingTreeIsRebuiltOnOpen() throws IOException {
+  void missingMerkleTreeIsRebuiltOnOpen() throws IOException {
     long end;
     byte[] root;
     try (StoreFixture f = fixture()) {
@@ -198,7 +198,7 @@ class CheckpointTest {
   @ParameterizedTest
   @ValueSource(strings = {"PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW",
       "sum.golang.org+033de0ae+Ac4zctda0e5eza+HJyk9SxEdh+s3Ux18htTTAD8OuAn8"})
-  void verifierKeyMatchesSignedNoteFormat(String published) {
+  void publicKeyEncodingMatchesGoSignedNoteFormat(String published) {
     String[] parts = published.split("\\+", 3);
     byte[] typed = Base64.getDecoder().decode(parts[2]);
     assertThat(LogKey.vkey(parts[0], Arrays.copyOfRange(typed, 1, typed.length))).isEqualTo(published);
@@ -206,7 +206,7 @@ class CheckpointTest {
 
   /** The example note of Go's note package. */
   @Test
-  void publishedSignatureVerifies() {
+  void exampleSignatureFromGoNotePackageVerifies() {
     byte[] key = Base64.getDecoder().decode("ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW");
     byte[] signed = Base64.getDecoder().decode("x08go/ZJkuBS9UG/SffcvIAQxVBtiFupLLr8pAcElZInNIuGUgYN1FFYC2pZSNXgKvqf"
         + "qdngotpRZb6KE6RyyBwJnAM=");

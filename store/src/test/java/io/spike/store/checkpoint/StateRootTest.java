@@ -42,7 +42,7 @@ class StateRootTest {
   Path directory;
 
   @Test
-  void stateRootCoversEarlierEntriesEvenWhenSealed() {
+  void recordedHashCoversEarlierEntriesEvenWhenSealed() {
     try (StoreFixture f = fixture()) {
       f.store.unsealing().seal();
       LogState before = f.store.state();
@@ -61,7 +61,7 @@ class StateRootTest {
   }
 
   @Test
-  void stateRootNeedsIntervalAndNewDataEntry() {
+  void recordingHashNeedsMinimumIntervalAndNewWrite() {
     try (StoreFixture f = fixture()) {
       long first = f.accept(f.store.control().stateRoot(NONE)).sequence();
       f.clock += StateRootDecider.INTERVAL;
@@ -81,7 +81,7 @@ class StateRootTest {
   }
 
   @Test
-  void scrubNeedsNoNewEntryAndTracksProgress() {
+  void diskScrubIsRecordedWithoutNewWritesAndTracksProgress() {
     try (StoreFixture f = fixture()) {
       f.accept(f.store.control().stateRoot(NONE));
       assertThat(f.store.log().stateRootHead().scrub()).isEmpty();
@@ -102,7 +102,7 @@ class StateRootTest {
   }
 
   @Test
-  void stateRootAloneDoesNotMakeCheckpointDue() {
+  void recordedHashAloneDoesNotPermitNewSignedCheckpoint() {
     try (StoreFixture f = fixture()) {
       f.accept(f.store.control().checkpoint(StoreFixture.ALICE));
       f.clock += 2 * StateRootDecider.INTERVAL;
@@ -114,7 +114,7 @@ class StateRootTest {
   }
 
   @Test
-  void malformedStateRootIsRejected() {
+  void malformedStateHashCommandIsRejected() {
     try (StoreFixture f = fixture()) {
       byte[] before = f.store.state().root();
       Command command = new LogCommand.RecordStateRoot(NONE);
@@ -132,7 +132,7 @@ class StateRootTest {
   }
 
   @Test
-  void replayFailsOnStateRootMismatch() throws IOException {
+  void logReplayFailsIfRecordedHashDiffers() throws IOException {
     long end;
     try (StoreFixture f = fixture()) {
       f.accept(f.store.control().stateRoot(NONE));
@@ -156,7 +156,7 @@ class StateRootTest {
   // ---- comparison points
 
   @Test
-  void nodesCompareAtSameRaftEntries() throws IOException {
+  void replicasCompareHashesAtSameRaftIndexes() throws IOException {
     List<ComparisonPoint> live = new ArrayList<>();
     List<ComparisonPoint> copy = new ArrayList<>();
     try (StoreFixture f = fixture(); EventStore other = EventStore.open(directory.resolve("other"))) {
@@ -179,7 +179,7 @@ class StateRootTest {
   }
 
   @Test
-  void memoryCorruptionChangesDigest() throws IOException {
+  void memoryCorruptionChangesHash() throws IOException {
     try (StoreFixture f = fixture()) {
       byte[] intact = f.store.state().digest();
       f.store.state().root()[5] ^= 1;
@@ -195,7 +195,7 @@ class StateRootTest {
   }
 
   @Test
-  void frozenRowsAreExclusiveAndReleasedWithStore() throws IOException {
+  void onlyOneScrubSnapshotIsOpenAndClosingStoreReleasesIt() throws IOException {
     List<ComparisonPoint> points = new ArrayList<>();
     FrozenRows last;
     try (StoreFixture f = fixture()) {

@@ -60,7 +60,7 @@ class EntryTest {
   }
 
   @Test
-  void codesAreUniqueAndStable() {
+  void typeCodesAreUniqueAndStable() {
     assertThat(Arrays.stream(EntryKind.values()).map(EntryKind::code)).doesNotHaveDuplicates();
     assertThat(Arrays.stream(Subject.values()).map(Subject::code)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 26, 39);
     assertThat(Arrays.stream(PayloadType.values()).map(PayloadType::code)).containsExactly(1, 2, 3, 4);

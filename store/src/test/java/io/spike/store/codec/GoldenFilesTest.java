@@ -56,7 +56,7 @@ class GoldenFilesTest {
 
   @ParameterizedTest
   @EnumSource(EntryKind.class)
-  void entriesMatchGoldenFiles(EntryKind kind) throws IOException {
+  void encodedLogEntriesMatchGoldenFiles(EntryKind kind) throws IOException {
     Entry entry = new Entry(header(kind), event(kind));
     byte[] golden = golden("entry-" + kind.code());
     assertThat(hex(EntryCodec.encode(entry))).as("entry-%s.hex", kind.code()).isEqualTo(hex(golden));
@@ -67,7 +67,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void everyGoldenFileHasEntryKind() throws Exception {
+  void goldenFilesAndLogEntryTypesCorrespondOneToOne() throws Exception {
     URL first = Objects.requireNonNull(GoldenFilesTest.class.getResource("entry-1.hex"));
     try (Stream<Path> files = Files.list(Path.of(first.toURI()).resolveSibling(""))) {
       assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith("entry-")))
@@ -86,7 +86,7 @@ class GoldenFilesTest {
   }
 
   @Test
-  void headsMatchGoldenFiles() throws IOException {
+  void encodedStateRecordsMatchGoldenFiles() throws IOException {
     RootEpoch first = rootEpoch(4, 1);
     head("head-cluster", cluster(first, null, false, 0), Cluster::encode, Cluster::decode);
     head("head-cluster-2", cluster(first, null, true, 11), Cluster::encode, Cluster::decode);

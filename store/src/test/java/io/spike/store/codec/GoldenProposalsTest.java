@@ -89,7 +89,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void ifCurrentMatchesGoldenFile() throws IOException {
+  void commandWithExpectedCurrentVersionMatchesGoldenFile() throws IOException {
     Proposal proposal = proposal(new SecretCommand.IfCurrent(9, new SecretCommand.DeleteVersions(List.of(3L))));
     byte[] golden = golden("proposal-expecting");
     assertThat(hex(proposal.encode())).isEqualTo(hex(golden));
@@ -98,7 +98,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void ifNewestMatchesGoldenFile() throws IOException {
+  void commandWithExpectedHighestVersionMatchesGoldenFile() throws IOException {
     Proposal proposal = proposal(
         new SecretCommand.IfNewest(9, new SecretCommand.WriteSecret(OptionalLong.empty(), 10)));
     byte[] golden = golden("proposal-expecting-highest");
@@ -108,7 +108,7 @@ class GoldenProposalsTest {
   }
 
   @Test
-  void writeKeepingMatchesGoldenFile() throws IOException {
+  void writeThatSetsMaxVersionsMatchesGoldenFile() throws IOException {
     Proposal proposal = proposal(new SecretCommand.WriteKeeping(5));
     byte[] golden = golden("proposal-keeping");
     assertThat(hex(proposal.encode())).isEqualTo(hex(golden));

@@ -69,7 +69,7 @@ class CipherKeysTest {
   }
 
   @Test
-  void newestEpochEncryptsAndAllDecrypt() throws Exception {
+  void newestKeyEncryptsAndOlderKeysStillDecrypt() throws Exception {
     try (CipherKeys keys = of(1); SecretBytes first = key(1); SecretBytes second = key(50)) {
       byte[] old = keys.encrypt(new byte[]{7});
       keys.addOwn(2, second.duplicate());

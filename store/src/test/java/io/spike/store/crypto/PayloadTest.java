@@ -29,7 +29,7 @@ class PayloadTest {
   }
 
   @Test
-  void payloadDecryptsInItsOwnContext() throws DecryptionException {
+  void payloadDecryptsWithMatchingAssociatedData() throws DecryptionException {
     Payload payload = Payload.encrypt(key, 1, CONTEXT, content);
     assertThat(Payload.decrypt(key, CONTEXT, payload.commitment(), payload.stored())).isEqualTo(content);
     assertThat(Payload.isWellFormed(payload.stored(), payload.size())).isTrue();
@@ -37,7 +37,7 @@ class PayloadTest {
 
   /** Tries another cluster, tenant, stream, kind, part, request and ordinal. */
   @Test
-  void payloadIsBoundToItsContext() {
+  void decryptionFailsWithDifferentAssociatedData() {
     Payload payload = Payload.encrypt(key, 1, CONTEXT, content);
     byte[] otherCluster = new byte[16];
     otherCluster[15] = 1;
@@ -72,7 +72,7 @@ class PayloadTest {
   }
 
   @Test
-  void commitmentMismatchIsRejected() {
+  void payloadNotMatchingItsHashCommitmentIsRejected() {
     Payload honest = Payload.encrypt(key, 1, CONTEXT, content);
     Payload forged = Payload.encrypt(key, 1, CONTEXT, content);
     assertThatThrownBy(() -> Payload.decrypt(key, CONTEXT, honest.commitment(), forged.stored()))

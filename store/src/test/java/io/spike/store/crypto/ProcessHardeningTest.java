@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProcessHardeningTest {
 
   @Test
-  void forbidCoreFilesSetsLimitToZero() throws Exception {
+  void disablingCoreDumpsSetsResourceLimitToZero() throws Exception {
     assertThat(ProcessHardening.forbidCoreFiles()).isTrue();
     assertThat(Files.readAllLines(Path.of("/proc/self/limits")))
         .anyMatch(line -> line.matches("Max core file size +0 +0 .*"));

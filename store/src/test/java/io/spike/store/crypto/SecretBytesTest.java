@@ -34,7 +34,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void takeWipesItsSource() {
+  void takingOwnershipOfArrayWipesIt() {
     byte[] source = {1, 2, 3};
     try (var secret = SecretBytes.take(source)) {
       assertThat(source).containsOnly(0);
@@ -63,7 +63,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void useWipesHeapCopyEvenOnFailure() {
+  void temporaryHeapCopyIsWipedEvenIfCallbackThrows() {
     var seen = new ArrayList<byte[]>();
     try (var secret = SecretBytes.copyOf(new byte[]{1, 2, 3})) {
       int sum = secret.use(bytes -> {
@@ -80,7 +80,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void matchesComparesEveryByteAndLength() {
+  void comparisonChecksEveryByteAndLength() {
     byte[] bytes = new byte[32];
     new Random(1).nextBytes(bytes);
     try (var secret = SecretBytes.copyOf(bytes)) {
@@ -102,7 +102,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void duplicateOutlivesOriginal() {
+  void duplicateStaysReadableAfterOriginalIsClosed() {
     var origin = SecretBytes.copyOf(new byte[]{9, 8});
     try (var twin = origin.duplicate()) {
       origin.close();
@@ -111,7 +111,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void supportsEmptyAndMultiRegionSecrets() {
+  void supportsEmptyAndVeryLargeSecrets() {
     byte[] large = new byte[LockedMemory.REGION_BYTES + 1];
     new Random(2).nextBytes(large);
     try (var none = SecretBytes.copyOf(new byte[0]); var much = SecretBytes.copyOf(large)) {
@@ -137,7 +137,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void largeSecretReleasesPagesAndLimitApplies() {
+  void closingLargeSecretFreesPagesAndOversizedAllocationFails() {
     var memory = new LockedMemory(LockPolicy.WARN, _ -> 0);
     new SecretBytes(memory, new byte[1 << 20]).close();
     assertThat(memory.mappedBytes()).isZero();
@@ -147,7 +147,7 @@ class SecretBytesTest {
   }
 
   @Test
-  void lockFailureIsFatalOnlyInProduction() {
+  void memoryLockFailureIsFatalOnlyInProduction() {
     var production = new LockedMemory(LockPolicy.from(Map.of()), _ -> ENOMEM);
     assertThatIllegalStateException().isThrownBy(() -> new SecretBytes(production, new byte[32]))
         .withMessageContaining("errno 12").withMessageContaining("SPIKE_ALLOW_UNLOCKED_MEMORY");

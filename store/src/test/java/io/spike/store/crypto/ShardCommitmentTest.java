@@ -14,7 +14,7 @@ class ShardCommitmentTest {
   private static final byte[] CLUSTER = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16};
 
   @Test
-  void commitmentHashesLabelClusterEpochIndexAndShard() throws Exception {
+  void commitmentIsSha256OfShardAndItsIdentifyingFields() throws Exception {
     byte[] shard = filled(9);
     var digest = MessageDigest.getInstance("SHA-256");
     digest.update("spike/v1/shard".getBytes(StandardCharsets.US_ASCII));
@@ -39,7 +39,7 @@ class ShardCommitmentTest {
   }
 
   @Test
-  void shareSetIdentifiesItsShardsAfterRoundTrip() {
+  void storedCommitmentsIdentifyIndexOfEachShard() {
     var shards = List.of(SecretBytes.copyOf(filled(1)), SecretBytes.copyOf(filled(2)), SecretBytes.copyOf(filled(3)));
     var distribution = ShareCommitments.of(CLUSTER, 1, 2, shards);
     for (var shareSet : List.of(distribution, ShareCommitments.ofStored(CLUSTER, 1, 2, distribution.stored()))) {
@@ -52,7 +52,7 @@ class ShardCommitmentTest {
   }
 
   @Test
-  void invalidShareSetArgumentsAreRejected() {
+  void emptyShardListAndInvalidLengthOrIndexAreRejected() {
     assertThatIllegalArgumentException().isThrownBy(() -> new ShareCommitments(CLUSTER, 1, 1, List.of()));
     assertThatIllegalArgumentException().isThrownBy(() -> ShardCommitment.ofBytes(new byte[31]))
         .withMessage("a shard commitment must be 32 bytes, not 31");

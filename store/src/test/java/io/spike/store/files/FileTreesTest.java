@@ -26,7 +26,7 @@ class FileTreesTest {
   }
 
   @Test
-  void writeReplacesFileAndCrashLeftover() throws IOException {
+  void writeReplacesFileAndRemovesTempFileLeftByCrash() throws IOException {
     Path file = root.resolve("owner");
     Files.writeString(root.resolve("owner.new"), "half of what a process wrote that was killed");
     FileTrees.write(file, new byte[]{1, 2});
@@ -36,7 +36,7 @@ class FileTreesTest {
   }
 
   @Test
-  void exchangeKeepsOnlyNewTree() throws IOException {
+  void directorySwapKeepsOnlyNewDirectory() throws IOException {
     createTree(live, "before");
     createTree(next, "after");
     FileTrees.exchange(live, () -> {});
@@ -44,7 +44,7 @@ class FileTreesTest {
   }
 
   @Test
-  void crashWhileWritingNewTreeKeepsOldOne() throws IOException {
+  void crashWhileWritingNewDirectoryKeepsOldOne() throws IOException {
     createTree(live, "before");
     createTree(next, "half");
     FileTrees.recoverExchange(live);
@@ -52,7 +52,7 @@ class FileTreesTest {
   }
 
   @Test
-  void crashBetweenRenamesKeepsNewTree() throws IOException {
+  void crashBetweenSwapRenamesKeepsNewDirectory() throws IOException {
     createTree(old, "before");
     createTree(next, "after");
     FileTrees.recoverExchange(live);
@@ -60,14 +60,14 @@ class FileTreesTest {
   }
 
   @Test
-  void loneOldTreeIsRestored() throws IOException {
+  void recoveryRestoresOldDirectoryIfNoOtherExists() throws IOException {
     createTree(old, "before");
     FileTrees.recoverExchange(live);
     assertOnlyLiveRemains("before");
   }
 
   @Test
-  void crashBeforeDeletingOldTreeKeepsNewOne() throws IOException {
+  void crashBeforeDeletingOldDirectoryKeepsNewOne() throws IOException {
     createTree(live, "after");
     createTree(old, "before");
     FileTrees.recoverExchange(live);
@@ -75,7 +75,7 @@ class FileTreesTest {
   }
 
   @Test
-  void lonePartialNewTreeIsDeleted() throws IOException {
+  void recoveryDeletesHalfWrittenDirectoryEvenIfNoOtherExists() throws IOException {
     createTree(next, "half");
     FileTrees.recoverExchange(live);
     try (Stream<Path> files = Files.list(root)) {

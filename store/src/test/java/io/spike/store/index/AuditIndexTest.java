@@ -199,7 +199,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void operatorAndSealedRecordsBelongToTheirTenant() throws Exception {
+  void tenantQueryIncludesOperatorActionsAndAccessesWhileSealed() throws Exception {
     toLevel3();
     int other = f.createTenant("other");
     seal(1);
@@ -213,7 +213,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void reusedRequestIdIsFoundAcrossPagesAndTenants() throws Exception {
+  void queryByRequestIdFindsAllUsesAcrossPagesAndTenants() throws Exception {
     List<Long> expected = new ArrayList<>();
     for (int tenant : List.of(0, pepsi)) {
       AccessRecord[] records = new AccessRecord[250];
@@ -270,7 +270,7 @@ class AuditIndexTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"expired", "expired, then sealed", "erased"})
-  void removedRecordsAndTotalsAreErasedAfterRestart(String how) throws Exception {
+  void removedRecordsAndCountersAreErasedFromDiskAfterRestart(String how) throws Exception {
     toLevel3();
     long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5));
     List<SortedRows.Row> rows = storedRows(Set.of(RecordBlock.TABLE, Totals.USED)).stream()
@@ -310,7 +310,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void removedReadsAreNoLongerCounted() throws Exception {
+  void expiredReadRecordsNoLongerCountTowardUsage() throws Exception {
     toLevel3();
     long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 5), read(APP, "tenants/pepsi/db", 1, 6));
     recordAccesses(pepsi, read(APP, "tenants/pepsi/db", 1, 9));
@@ -385,7 +385,7 @@ class AuditIndexTest {
   }
 
   @Test
-  void retentionRemovesRecordsButKeepsEntries() throws Exception {
+  void retentionRemovesAuditRecordsButKeepsTheirLogEntries() throws Exception {
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
     long old = recordAccesses(pepsi, read(APP, "tenants/pepsi/db/a", 1, 5), read(OTHER, "tenants/pepsi/db/b", 1, 6));

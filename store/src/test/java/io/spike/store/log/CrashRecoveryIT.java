@@ -50,7 +50,7 @@ class CrashRecoveryIT {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2})
-  void everyCrashImageRecoversToLiveState(long seed) throws IOException {
+  void crashAtAnyDiskOperationRecoversToSameState(long seed) throws IOException {
     Map<Long, byte[]> roots = new HashMap<>(Map.of(-1L, LogState.EMPTY.root()));
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
         CrashingReplica crashing = new CrashingReplica(directory.resolve("node"), directory.resolve("images"),

@@ -87,7 +87,7 @@ class DamagedFilesIT {
 
   @ParameterizedTest
   @EnumSource
-  void damageIsReportedOrHarmless(Damage damage) throws IOException {
+  void corruptFileIsReportedOrStoreOpensInValidState(Damage damage) throws IOException {
     Path intact = directory.resolve("sound");
     Map<Long, String> states = history(intact);
     Random random = new Random(damage.ordinal());

@@ -53,7 +53,7 @@ class DamagedRowsTest {
   }
 
   @Test
-  void unreadableRequestRecordIsNotExecutedAgain() throws IOException {
+  void corruptDeduplicationRecordDoesNotLetRetryExecuteAgain() throws IOException {
     assertFailsBeforeDeciding(Header::request,
         (f, tenant, victim) -> f.encrypt(tenant, request(victim), StoreFixture.write(path(victim), "{}")));
   }

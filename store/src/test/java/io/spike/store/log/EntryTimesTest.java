@@ -16,7 +16,7 @@ class EntryTimesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void findsLatestEntryAtAnyWriteRate(long seed) {
+  void findsLatestEntryAtOrBeforeTimestampAtAnyWriteRate(long seed) {
     Random random = new Random(seed);
     long[] times = new long[1 + random.nextInt(5000)];
     for (int i = 1; i < times.length; i++) {
@@ -43,7 +43,7 @@ class EntryTimesTest {
 
   /** A plain binary search needs twenty lookups in a million entries. */
   @Test
-  void warmCacheNeedsFewLookupsForNewInstant() {
+  void warmCacheNeedsFewLookupsForNewTimestamp() {
     Random random = new Random(1);
     for (int i = 0; i < 100_000; i++) {
       find(random.nextLong(1000L * LONG), LONG);
@@ -56,7 +56,7 @@ class EntryTimesTest {
   }
 
   @Test
-  void repeatedInstantIsCachedAsLogGrows() {
+  void repeatedTimestampIsServedFromCacheAsLogGrows() {
     for (int newest = 500_000; newest < 500_010; newest++) {
       lookups = 0;
       assertThat(find(499_000_500, newest)).isEqualTo(499_000);

@@ -28,7 +28,7 @@ class FeatureLevelTest {
   private Path directory = Path.of("");
 
   @Test
-  void denialLayoutFollowsFeatureLevel() {
+  void accessDenialEntryIncludesNodeNameOnlyFromLevelTwo() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       assertThat(level(f)).isEqualTo(FeatureLevel.FIRST);
       Entry before = denied(f);
@@ -48,7 +48,7 @@ class FeatureLevelTest {
   }
 
   @Test
-  void olderVersionRejectsNewerStore() {
+  void olderReleaseRefusesToOpenStoreAtHigherFeatureLevel() {
     Path store = directory.resolve("a");
     try (StoreFixture f = StoreFixture.initialized(store)) {
       f.accept(f.store.control().featureLevel(StoreFixture.ALICE));
@@ -69,7 +69,7 @@ class FeatureLevelTest {
   }
 
   @Test
-  void releasedLevelsGainNoEntryKinds() {
+  void alreadyReleasedFeatureLevelsGainNoNewEntryTypes() {
     assertThat(List.of(EntryKind.values())).allMatch(kind -> kind.since() <= FeatureLevel.NEWEST)
         .filteredOn(kind -> kind.since() == 2).containsExactly(EntryKind.ACCESS_DENIED_BY_NODE);
   }

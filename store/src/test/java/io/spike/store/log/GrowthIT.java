@@ -180,7 +180,7 @@ class GrowthIT {
   }
 
   @Test
-  void applyContinuesDuringCheckpointPreparation() throws IOException {
+  void applyContinuesWhileSnapshotIsPrepared() throws IOException {
     AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"), step -> watch.get().at(step))) {
       f.put(0, "before", "{}");

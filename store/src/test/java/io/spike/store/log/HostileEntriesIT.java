@@ -78,7 +78,7 @@ class HostileEntriesIT {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 4, 6, 10})
-  void hostileEntriesNeitherCrashNodesNorAffectOthers(long seed) throws IOException {
+  void maliciousLogEntriesNeitherCrashNodesNorAffectOtherTenants(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("unsealed"));
         EventStore sealed = EventStore.open(directory.resolve("sealed"))) {

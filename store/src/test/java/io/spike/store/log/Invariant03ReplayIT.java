@@ -40,7 +40,7 @@ class Invariant03ReplayIT {
   /** A sealed replica that gets the same proposals and timestamps in any batching reaches the same state root. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void anyBatchSplitReplaysToLiveStateRoot(long seed) throws IOException {
+  void sameProposalsInAnyBatchingProduceSameStateHash(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));
         EventStore sealed = EventStore.open(directory.resolve("sealed"))) {
@@ -66,7 +66,7 @@ class Invariant03ReplayIT {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void eventLogWithoutPayloadsReplaysToLiveStateRoot(long seed) throws IOException {
+  void replayWithoutEncryptedPayloadsReproducesStateHash(long seed) throws IOException {
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"))) {
       history(live, new Random(seed));
       LogState state = live.store.state();
@@ -117,7 +117,7 @@ class Invariant03ReplayIT {
 
   @ParameterizedTest
   @ValueSource(longs = {11, 12, 13})
-  void arbitraryBytesAreDecidedDeterministically(long seed) throws IOException {
+  void corruptedProposalsAreAppliedIdenticallyOnAllReplicas(long seed) throws IOException {
     Random random = new Random(seed);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("live"));
         EventStore sealed = EventStore.open(directory.resolve("sealed"))) {

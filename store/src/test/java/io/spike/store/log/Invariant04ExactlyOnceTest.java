@@ -49,7 +49,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void reusedIdWithDifferentMutationIsRejected() {
+  void reusedRequestIdWithDifferentMutationIsRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.accept(f.encrypt(0, "r", write("a", "{\"k\":\"v\"}")));
       for (Mutation other : List.of(write("a", "{\"k\":\"w\"}"), write("b", "{\"k\":\"v\"}"),
@@ -88,7 +88,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void deduplicationSurvivesCheckpointInstall() throws IOException {
+  void deduplicationSurvivesSnapshotInstall() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         EventStore other = EventStore.open(directory.resolve("b"))) {
       byte[] proposal = f.encrypt(0, "r", write("a", "{}"));
@@ -102,7 +102,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void expiredAndFutureProposalsAreRejected() {
+  void expiredAndFutureDatedProposalsAreRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       byte[] late = f.encrypt(0, "late", write("a", "{}"));
       f.clock += 5 * MINUTE + 1;
@@ -124,7 +124,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void requestRecordsExpireInBatchesOf64() {
+  void deduplicationRecordsExpireInBatchesOf64() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.store.state().sequence() + 1;
       for (int i = 0; i < 100; i++) {
@@ -144,7 +144,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void rejectedProposalExpiresNoRecords() {
+  void rejectedProposalDoesNotExpireDeduplicationRecords() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       long first = f.store.state().sequence() + 1;
       f.accept(f.encrypt(0, "old", write("s", "{}")));
@@ -159,7 +159,7 @@ class Invariant04ExactlyOnceTest {
   }
 
   @Test
-  void logTimeIsStrictlyIncreasing() {
+  void entryTimestampsIncreaseEvenIfClockGoesBack() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       f.put(0, "a", "{}");
       long before = f.store.state().logTime();

@@ -58,7 +58,7 @@ class Invariant10PermissionsAtCommitTest {
   }
 
   @Test
-  void staleTenantAuthorizationIsRejected() {
+  void writeAuthorizedWithOutdatedTenantPermissionsIsRejected() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       LogState before = f.store.state();
       int pepsi = f.createTenant("pepsi");
@@ -76,7 +76,7 @@ class Invariant10PermissionsAtCommitTest {
   }
 
   @Test
-  void staleSystemAuthorizationIsRejectedInEveryTenant() {
+  void writeAuthorizedWithOutdatedSystemPermissionsIsRejectedInEveryTenant() {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       int pepsi = f.createTenant("pepsi");
       LogState now = f.store.state();
@@ -94,7 +94,7 @@ class Invariant10PermissionsAtCommitTest {
 
   /** The permission change and the writes around it reach a sealed node in one Raft entry. */
   @Test
-  void permissionChangeAppliesMidBatch() throws IOException {
+  void permissionChangeAffectsLaterWritesInSameBatch() throws IOException {
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"));
         EventStore sealed = EventStore.open(directory.resolve("b"))) {
       for (StoreFixture.Applied applied : f.raftLog) {
@@ -137,7 +137,7 @@ class Invariant10PermissionsAtCommitTest {
   }
 
   @Test
-  void writesAreRejectedUntilShardsAreDistributed() {
+  void writesAreRejectedUntilRootKeyShardsAreDistributed() {
     try (StoreFixture f = StoreFixture.uninitialized(directory.resolve("a"))) {
       f.accept(f.initializeProposal());
       f.unseal(f.store);
@@ -150,7 +150,7 @@ class Invariant10PermissionsAtCommitTest {
 
   /** Otherwise a busy tenant would force writes to retry. */
   @Test
-  void onlyPermissionChangesAdvanceAuthorizationSequence() {
+  void onlyPermissionChangesAdvancePermissionsVersion() {
     Random random = new Random(10);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"))) {
       Map<Integer, Long> expected = new HashMap<>(Map.of(0, 1L));
@@ -211,7 +211,7 @@ class Invariant10PermissionsAtCommitTest {
 
   /** Rows become readable before the view that contains them is published. */
   @Test
-  void readBetweenBatchAndViewDetectsStalePermissions() {
+  void readerDetectsPermissionChangeWrittenButNotYetPublished() {
     AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();
@@ -258,7 +258,7 @@ class Invariant10PermissionsAtCommitTest {
 
   /** A reader must be able to detect old permissions on the new view, and new permissions on the old view. */
   @Test
-  void viewIsInvalidatedBeforePoliciesChange() {
+  void oldPermissionsAreMarkedStaleBeforeNewPolicyBecomesVisible() {
     AtomicReference<DiskWatch> watch = new AtomicReference<>(DiskWatch.NONE);
     try (StoreFixture f = StoreFixture.initialized(directory.resolve("a"), step -> watch.get().at(step))) {
       List<String> seen = new ArrayList<>();

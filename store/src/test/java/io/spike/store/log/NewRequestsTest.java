@@ -39,7 +39,7 @@ class NewRequestsTest {
   }
 
   @Test
-  void nothingIsNewUntilPreexistingRecordsExpire() {
+  void everyIdCountsAsSeenUntilRecordsFromBeforeStartupExpire() {
     requests = new NewRequests(50, RECORDS, FILTERS);
     write(51, 60, 0);
     assertThat(countNew(1, 60, 0)).isZero();
@@ -48,7 +48,7 @@ class NewRequestsTest {
   }
 
   @Test
-  void overflowForcesLookupsUntilRecordsExpire() {
+  void fullFilterReportsEveryIdAsSeenUntilOldRecordsExpire() {
     write(1, FILTERS * RECORDS + 1, 0);
     assertThat(countNew(1, FILTERS * RECORDS + 1, 0)).isZero();
     assertThat(countNew(100_001, 100_100, 0)).isZero();
@@ -57,7 +57,7 @@ class NewRequestsTest {
   }
 
   @Test
-  void filtersExpireWithTheirRecords() {
+  void idsAreForgottenWhenTheirDeduplicationRecordsExpire() {
     write(1, FILTERS * RECORDS, 0);
     write(FILTERS * RECORDS + 1, FILTERS * RECORDS + 1, FILTERS * RECORDS);
     assertThat(countNew(1, FILTERS * RECORDS, FILTERS * RECORDS)).isGreaterThan(FILTERS * RECORDS - 10);

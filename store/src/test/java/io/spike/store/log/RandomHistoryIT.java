@@ -58,7 +58,7 @@ class RandomHistoryIT {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void liveStoreReplicaAndReplayAgree(long seed) throws IOException {
+  void randomCommandsGiveSameStateOnStoreReplicaAndLogReplay(long seed) throws IOException {
     Random random = new Random(seed);
     Map<String, String> written = new HashMap<>();
     try (StoreFixture live = StoreFixture.initialized(directory.resolve("live"));

@@ -50,13 +50,13 @@ class ScenariosTest {
   // ---- issuers
 
   @Test
-  void issuersNeedLevelFour() {
+  void writingTokenIssuerIsRejectedBelowFeatureLevelFour() {
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3))
         .when(new IssuerCommand.WriteIssuer(0)).thenRefused(new Refusal.Malformed());
   }
 
   @Test
-  void issuerWriteChecksRevisionAndDeleteAppliesOnce() {
+  void tokenIssuerWriteChecksRevisionAndSecondDeleteIsRejected() {
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3),
         new ClusterEvent.FeatureLevelRaised(4))
         .when(new IssuerCommand.DeleteIssuer()).thenRefused(new Refusal.VersionConflict(0))
@@ -79,7 +79,7 @@ class ScenariosTest {
   }
 
   @Test
-  void ifNewestCountsDeletedVersions() {
+  void checkAndSetOnHighestVersionIncludesDeletedVersions() {
     Command second = new SecretCommand.IfNewest(1, WRITE);
     given(WRITE, new SecretCommand.DeleteVersions(List.of(1L))).when(new SecretCommand.IfNewest(0, WRITE))
         .thenRefused(new Refusal.VersionConflict(1)).when(second).then(WRITTEN).when(second)
@@ -103,7 +103,7 @@ class ScenariosTest {
   }
 
   @Test
-  void writesAreRejectedUntilShardsAreDistributed() {
+  void writesAreRejectedUntilRootKeyShardsAreDistributed() {
     Scenario.empty().and(Scenario.initialize()).when(WRITE).thenRefused(new Refusal.NotReady())
         .when(new ClusterEvent.ShardsDistributed(1)).then(new ClusterEvent.ShardsDistributed(1))
         .when(WRITE).then(WRITTEN);
@@ -115,14 +115,14 @@ class ScenariosTest {
   }
 
   @Test
-  void shardsAreDistributedOnceForCurrentEpoch() {
+  void shardDistributionIsRecordedOnceAndOnlyForCurrentRootKey() {
     given().when(new ClusterEvent.ShardsDistributed(1)).thenRefused(new Refusal.AlreadyInitialized());
     Scenario.empty().and(Scenario.initialize()).when(new ClusterEvent.ShardsDistributed(2))
         .thenRefused(new Refusal.StaleEpoch());
   }
 
   @Test
-  void sealedClusterAcceptsOnlyControlEntries() {
+  void sealedClusterRejectsWritesButAcceptsAdministrativeCommands() {
     given(WRITE).when(new ClusterEvent.Unsealed(KeySource.KEEPERS)).thenRefused(new Refusal.NothingNew())
         .when(new ClusterEvent.Sealed()).then(new ClusterEvent.Sealed())
         .when(new ClusterEvent.Sealed()).thenRefused(new Refusal.NothingNew())
@@ -134,7 +134,7 @@ class ScenariosTest {
   }
 
   @Test
-  void recoveryUnsealIsAlwaysRecorded() {
+  void unsealWithRecoveryShardsIsLoggedEvenIfAlreadyUnsealed() {
     Command restore = new ClusterEvent.Unsealed(KeySource.RECOVERY_SHARDS);
     Scenario scenario = given(new ClusterEvent.Sealed()).when(restore)
         .then(new ClusterEvent.Unsealed(KeySource.RECOVERY_SHARDS))
@@ -144,12 +144,12 @@ class ScenariosTest {
   }
 
   @Test
-  void sealIsRejectedUntilShardsAreDistributed() {
+  void sealIsRejectedUntilRootKeyShardsAreDistributed() {
     Scenario.empty().and(Scenario.initialize()).when(new ClusterEvent.Sealed()).thenRefused(new Refusal.NotReady());
   }
 
   @Test
-  void sealAndUnsealInvalidateAuthorization() {
+  void writeAuthorizedBeforeSealAndUnsealIsRejectedAsStale() {
     Scenario scenario = given();
     Proposal authorizedBefore = scenario.proposal(List.of(WRITE));
     scenario.and(new ClusterEvent.Sealed(), new ClusterEvent.Unsealed(KeySource.KEEPERS)).propose(authorizedBefore)
@@ -158,7 +158,7 @@ class ScenariosTest {
   }
 
   @Test
-  void recoveryShardsAreRecordedForCurrentEpoch() {
+  void recoveryShardExportIsRecordedOnlyForCurrentRootKey() {
     Scenario scenario = given().when(new ClusterEvent.RecoveryShardsGiven(2)).thenRefused(new Refusal.StaleEpoch());
     assertThat(scenario.state().cluster()).extracting(Cluster::recoverable).isEqualTo(0);
     scenario.when(new ClusterEvent.RecoveryShardsGiven(1)).then(new ClusterEvent.RecoveryShardsGiven(1))
@@ -169,7 +169,7 @@ class ScenariosTest {
   // ---- state roots
 
   @Test
-  void stateRootNeedsIntervalAndNewEntry() {
+  void recordingStateHashNeedsMinimumIntervalAndNewEntry() {
     Command record = new LogCommand.RecordStateRoot(Optional.empty());
     Scenario scenario = given();
     Event root = new LogEvent.StateRootRecorded(2, scenario.state().root(), Optional.empty());
@@ -191,7 +191,7 @@ class ScenariosTest {
   }
 
   @Test
-  void newEntryKindRequiresItsFeatureLevel() {
+  void newEntryTypeIsRejectedUntilFeatureLevelIsRaised() {
     Command named = new AuditEvent.AccessDenied("nexus-2", 1, 5, 6);
     given().when(named).thenRefused(new Refusal.Malformed())
         .when(new AuditEvent.AccessDenied("", 1, 5, 6)).then(new AuditEvent.AccessDenied("", 1, 5, 6))
@@ -201,7 +201,7 @@ class ScenariosTest {
   }
 
   @Test
-  void mixedVersionsDecideIdenticallyUntilLevelRises() {
+  void oldAndNewReleasesApplyIdenticallyUntilFeatureLevelRises() {
     Scenario older = given().withMaxFeatureLevel(1);
     Scenario newer = given().withMaxFeatureLevel(2);
     for (Command command : List.of(WRITE, new AuditEvent.AccessDenied("nexus-2", 1, 5, 6),
@@ -228,7 +228,7 @@ class ScenariosTest {
   }
 
   @Test
-  void accessRecordsAreOrderedAndGapsStayUnfilled() {
+  void duplicateOrOutOfOrderAuditRecordsAreRejected() {
     given().when(accesses("n", 5, 1, 3)).then(recorded("n", 5, 1, 3))
         .when(accesses("n", 5, 1, 3)).thenRefused(new Refusal.NothingNew())
         .when(accesses("n", 5, 3, 9)).thenRefused(new Refusal.NothingNew())
@@ -239,18 +239,18 @@ class ScenariosTest {
   }
 
   @Test
-  void nodeRestartBeginsNewRecordSequence() {
+  void auditRecordNumberingStartsOverAfterNodeRestart() {
     given(accesses("n", 5, 1, 3)).when(accesses("n", 6, 1, 1)).then(recorded("n", 6, 1, 1))
         .when(accesses("n", 5, 4, 4)).thenRefused(new Refusal.NothingNew());
   }
 
   @Test
-  void accessRecordsAreAcceptedWhileSealed() {
+  void accessAuditRecordsAreAcceptedWhileSealed() {
     given(new ClusterEvent.Sealed()).when(accesses("n", 5, 1, 3)).then(recorded("n", 5, 1, 3));
   }
 
   @Test
-  void malformedAccessRecordsAreRejected() {
+  void malformedAccessAuditRecordsAreRejected() {
     for (AuditEvent.AccessRecorded wrong : List.of(accesses("n", 0, 1, 1), accesses("n", 1, 0, 1),
         accesses("n", 1, 2, 1),
         accesses("", 1, 1, 1), new AuditEvent.AccessRecorded("n", 1, 1, 1, new byte[31]))) {
@@ -259,7 +259,7 @@ class ScenariosTest {
   }
 
   @Test
-  void recordsAreRemovableOnlyAfterRetention() {
+  void auditRecordsAreRemovableOnlyAfterRetentionPeriod() {
     AuditEvent accessRemoval = new AuditEvent.RecordsRemoved(Records.ANSWERS, List.of(5L));
     AuditEvent denials = new AuditEvent.RecordsRemoved(Records.DENIALS, List.of(6L));
     given(new ClusterEvent.FeatureLevelRaised(2), new ClusterEvent.FeatureLevelRaised(3), accesses("n", 5, 1, 3),
@@ -316,7 +316,7 @@ class ScenariosTest {
   // ---- tenant
 
   @Test
-  void levelThreePreventsExhaustingNumbers() {
+  void featureLevelThreeRejectsSkippedTenantIdsAndHugeVersionNumbers() {
     given().when(new TenantEvent.TenantCreated(Integer.MAX_VALUE))
         .then(new TenantEvent.TenantCreated(Integer.MAX_VALUE));
     atLevel3().when(new TenantEvent.TenantCreated(2)).thenRefused(new Refusal.TenantNumberTaken())
@@ -330,7 +330,7 @@ class ScenariosTest {
   }
 
   @Test
-  void tenantCreationRejectsForeignKeys() {
+  void tenantCreationWithAnotherTenantsKeysIsRejected() {
     Scenario scenario = atLevel3();
     Proposal first = scenario.proposal(List.of(new TenantEvent.TenantCreated(1)));
     Proposal second = scenario.proposal(List.of(new TenantEvent.TenantCreated(2)));
@@ -344,7 +344,7 @@ class ScenariosTest {
   }
 
   @Test
-  void writeAfterRotationInSameProposalIsRejected() {
+  void writeAfterKeyRotationInSameProposalIsRejected() {
     Command write = new SecretCommand.WriteSecret(OptionalLong.empty(), 10);
     atLevel3().whenAll(new TenantCommand.RotateTenantKey(0), write).thenRefused(new Refusal.Malformed());
   }
@@ -372,7 +372,7 @@ class ScenariosTest {
 
   /** Of two concurrent rotations, the second carries a key for an epoch that already exists. */
   @Test
-  void cipherKeyRotationRequiresNextEpoch() {
+  void secondOfTwoConcurrentCipherKeyRotationsIsRejected() {
     Scenario scenario = given(new TenantEvent.TenantCreated(4));
     Proposal second = scenario.proposal(List.of(new TenantCommand.RotateCipherKey(4)));
     scenario.when(new TenantCommand.RotateCipherKey(4)).then(new TenantEvent.CipherKeyRotated(4, 2))
@@ -395,14 +395,14 @@ class ScenariosTest {
   // ---- secret
 
   @Test
-  void proposalIsAtomic() {
+  void proposalWithSeveralCommandsAppliesAllOrNone() {
     given(WRITE).whenAll(WRITE, new SecretCommand.WriteSecret(OptionalLong.of(1), 10))
         .thenRefused(new Refusal.VersionConflict(2))
         .whenAll(WRITE, new SecretCommand.WriteSecret(OptionalLong.of(2), 10)).then(WRITTEN, WRITTEN);
   }
 
   @Test
-  void ifCurrentGuardsDeleteAndDestroy() {
+  void deleteAndDestroyWithWrongExpectedVersionAreRejected() {
     SecretCommand delete = new SecretCommand.DeleteVersions(List.of());
     given(WRITE, WRITE).when(new SecretCommand.IfCurrent(1, delete)).thenRefused(new Refusal.VersionConflict(2))
         .when(new SecretCommand.IfCurrent(0, new SecretCommand.DestroyVersions(List.of(1L))))
@@ -423,7 +423,7 @@ class ScenariosTest {
   }
 
   @Test
-  void droppedVersionIsDestroyedByItsEntry() {
+  void versionEvictedByMaxVersionsCanStillBeDestroyed() {
     Command one = new SecretCommand.WriteSecret(OptionalLong.empty(), 1);
     Scenario scenario = given(one, one).when(new SecretCommand.DestroyVersions(List.of(1L), List.of(3L)))
         .then(new SecretEvent.SecretDestroyed(List.of(), List.of(3L)));
@@ -433,7 +433,7 @@ class ScenariosTest {
   }
 
   @Test
-  void destroyRejectsUnrelatedEntries() {
+  void destroyReferencingUnrelatedLogEntriesIsRejected() {
     Command one = new SecretCommand.WriteSecret(OptionalLong.empty(), 1);
     Scenario scenario = given(one, one, new SecretCommand.DeleteVersions(List.of(2L)),
         new PolicyCommand.WritePolicy(OptionalLong.empty()));
@@ -456,7 +456,7 @@ class ScenariosTest {
   }
 
   @Test
-  void droppedVersionIsPrunedAfterRetention() {
+  void versionEvictedByMaxVersionsIsPrunedAfterRetention() {
     Command one = new SecretCommand.WriteSecret(OptionalLong.empty(), 1);
     Command prune = new SecretCommand.PruneVersions(List.of(3L), List.of(4L));
     given(one).later(PruneDecider.HISTORY).and(one).when(prune).thenRefused(new Refusal.NothingNew())
@@ -477,7 +477,7 @@ class ScenariosTest {
   }
 
   @Test
-  void pruneRejectsUnrelatedEntries() {
+  void pruneReferencingUnrelatedLogEntriesIsRejected() {
     given().when(new SecretCommand.PruneVersions(List.of(3L), List.of())).thenRefused(new Refusal.SecretUnknown());
     Scenario scenario = given(WRITE, new SecretCommand.DeleteVersions(List.of(1L)),
         new PolicyCommand.WritePolicy(OptionalLong.empty())).later(PruneDecider.HISTORY);
@@ -498,7 +498,7 @@ class ScenariosTest {
   }
 
   @Test
-  void proposalImportsVersionsInSequence() {
+  void oneProposalCanImportSeveralSecretVersions() {
     given().whenAll(new SecretCommand.ImportSecret(1, 10, 10, 3), new SecretCommand.ImportSecret(4, 40, 10, 3))
         .then(new SecretEvent.SecretImported(3, 10, 10, List.of()),
             new SecretEvent.SecretImported(3, 40, 10, List.of()));
@@ -506,7 +506,7 @@ class ScenariosTest {
   }
 
   @Test
-  void importRejectsOlderVersionsAndLocalWrites() {
+  void importIsRejectedForOlderVersionOrLocallyWrittenSecret() {
     Command seventh = new SecretCommand.ImportSecret(7, 70, 10, 10);
     given(WRITE).when(seventh).thenRefused(new Refusal.VersionConflict(1));
     given(seventh).when(seventh).thenRefused(new Refusal.VersionConflict(7))
@@ -554,7 +554,7 @@ class ScenariosTest {
   }
 
   @Test
-  void mismatchedKeyEpochIsRejected() {
+  void proposalWithMismatchedKeyVersionIsRejected() {
     Scenario scenario = given();
     Proposal proposal = scenario.proposal(List.of(new AuditEvent.AccessDenied("", 1, 5, 6)));
     Proposal.EncryptedCommand command = proposal.commands().getFirst();
@@ -573,7 +573,7 @@ class ScenariosTest {
   }
 
   @Test
-  void nodeErasureAdvancesOrResetsInOwnStream() {
+  void nodeErasureProgressMayOnlyAdvanceOrResetToZero() {
     Scenario scenario = given(WRITE, new SecretCommand.DestroyVersions(List.of(1L)));
     scenario.when(new NodeEvent.NodeErased("nexus-1", 5)).thenRefused(new Refusal.NothingNew())
         .when(new NodeEvent.NodeErased("nexus-1", 0)).thenRefused(new Refusal.NothingNew())

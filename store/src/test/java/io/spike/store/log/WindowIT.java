@@ -20,7 +20,7 @@ class WindowIT {
    * so a rejected proposal may have a later time than the next accepted one.
    */
   @Test
-  void readAheadDoesNotChangeExpiry() {
+  void prefetchingDoesNotChangeWhichRecordsExpire() {
     Random random = new Random(9);
     long taken = 0;
     for (int round = 0; round < 300; round++) {

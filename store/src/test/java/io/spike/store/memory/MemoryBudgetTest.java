@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class MemoryBudgetTest {
 
   @Test
-  void largeMachineGetsFullSizes() {
+  void largeMachineGetsFullCacheAndBufferSizes() {
     MemoryBudget budget = new MemoryBudget(4096 * MIB, 1600 * MIB);
     assertThat(budget.heapShare(64 * MIB)).isEqualTo(64 * MIB);
     assertThat(budget.nativeShare(192 * MIB)).isEqualTo(192 * MIB);
@@ -17,7 +17,7 @@ class MemoryBudgetTest {
   }
 
   @Test
-  void minimumLimitGetsSmallerSizes() {
+  void minimumMemoryLimitScalesCachesAndBuffersDown() {
     MemoryBudget budget = new MemoryBudget(512 * MIB, 192 * MIB);
     assertThat(budget.heapShare(64 * MIB)).isEqualTo(12 * MIB);
     assertThat(budget.nativeShare(200 * MIB)).isEqualTo(20 * MIB);

@@ -22,7 +22,7 @@ class ExplanationTest {
   }
 
   @Test
-  void denialListsNearMissesWithPermissionFirst() {
+  void denialListsAlmostMatchingPoliciesWithMissingPermissionFirst() {
     PolicySet set = PolicySet.of("", List.of(policy("a", "^spiffe://spike\\.ist/bob$", "^db/.*$", Permission.READ),
         policy("b", "^spiffe://spike\\.ist/alice$", "^api/.*$", Permission.SUPER),
         policy("c", "^spiffe://spike\\.ist/alice$", "^db/.*$", Permission.WRITE),
@@ -34,13 +34,13 @@ class ExplanationTest {
   }
 
   @Test
-  void partialMatchOfReservedPathLacksPrecision() {
+  void substringMatchOfReservedPathIsExplainedAsTooImprecise() {
     PolicySet set = PolicySet.of("", List.of(policy("a", "^spiffe://spike\\.ist/alice$", "acl", Permission.READ)));
     assertThat(near(set, ReservedPaths.ACL, Permission.READ)).containsExactly("a " + Missing.PRECISION);
   }
 
   @Test
-  void explanationConsidersAllPolicySets() {
+  void explanationConsidersSystemAndTenantPolicies() {
     PolicySet system = PolicySet.of("", List.of(policy("system", "^x$", "^tenants/pepsi/db$", Permission.READ)));
     PolicySet tenant = PolicySet.of("pepsi", List.of(new ActivePolicy("own", 1, 1, 1, 1,
         new PolicyText(".*", "^db$", List.of(Permission.READ), PatternForm.INNER))));
@@ -51,7 +51,7 @@ class ExplanationTest {
   }
 
   @Test
-  void explanationAgreesWithDecision() {
+  void explanationAgreesWithAuthorizationDecision() {
     Random random = new Random(7);
     List<String> callers = List.of("^spiffe://spike\\.ist/alice$", "alice", "^spiffe://spike\\.ist/.*$", ".*", "bob");
     List<String> paths = List.of("^db/.*$", "db", "^db/a$", ".*", "^spike/system/acl$", "acl", "tenants/(a|b)/");

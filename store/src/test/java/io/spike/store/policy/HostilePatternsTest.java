@@ -40,7 +40,7 @@ class HostilePatternsTest {
   }
 
   @Test
-  void everyPatternIsRejectedOrWithinLimits() {
+  void expensiveRegexIsRejectedOrCompilesWithinSizeLimit() {
     List<String> patterns = new ArrayList<>();
     Stream.of(nestedRepeats(), giantClasses(), backtracking(), long64KiB()).flatMap(family -> family)
         .forEach(patterns::add);

@@ -26,7 +26,7 @@ class PatternReachTest {
       "^tenants/(pepsi)/[a-z]+$", "\\Atenants/pepsi/x\\z", "^tenants/pep{1}si/(a|b)*$", "^\\Qtenants/pepsi/\\E.*",
       "^tenants/(?:pepsi/a|pepsi/b)$", "^ten[a]nts/pepsi/[^/]+/.+$", "(^tenants/pepsi/a)", "^\\Qtenants/pepsi/a\n",
       "^\\Qtenants/pepsi/a\u007f\\E"})
-  void confinedPatternIsInside(String pattern) {
+  void patternMatchingOnlyTenantPathsIsReportedAsConfined(String pattern) {
     assertThat(reach(pattern)).isEqualTo(new PatternReach.Inside());
   }
 
@@ -40,7 +40,7 @@ class PatternReachTest {
       "^tenants/pepsi?/a$ tenants/peps/a", "(?i)^tenants/pepsi/.*$ tenantS/pepsi/",
       "^tenants.pepsi/db$ tenantsxpepsi/db",
       "^(tenants/pepsi/)?db$ db", "^tenants/pepsi/{0}$ tenants/pepsi"})
-  void escapingPatternReportsOutsidePath(String pattern, String example) {
+  void patternMatchingOutsideTenantIsReportedWithExamplePath(String pattern, String example) {
     PatternReach reach = reach(pattern);
     if (example.equals("tenants/pepsi")) {
       assertThat(reach).as("no secret can have this path").isEqualTo(new PatternReach.Inside());
@@ -51,18 +51,18 @@ class PatternReachTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = ' ', value = {"\\bpepsi\\b", "^\\pL+$", "^\\x{41}$", "(?i)^é$"})
-  void unsupportedSyntaxIsUnclear(String pattern) {
+  void unsupportedRegexSyntaxGivesInconclusiveResult(String pattern) {
     assertThat(reach(pattern)).isInstanceOf(PatternReach.Unclear.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"(^tenants/pepsi/[+-[:x]|secret|:])", "^(y{00}tenants/pepsi/a)", "{01}"})
-  void literalBracketsAndBracesDoNotHideOutsidePath(String pattern) {
+  void literalBracketsAndBracesDoNotHideMatchOutsideTenant(String pattern) {
     assertThat(reach(pattern)).isInstanceOf(PatternReach.Outside.class);
   }
 
   @Test
-  void complexPatternIsUnclearUnlessPrefixIsInside() {
+  void complexPatternIsInconclusiveUnlessItStartsWithTenantPrefix() {
     String intricate = "(tenants/pepsi/.*[ab].{200}c)";
     assertThat(reach("^" + intricate)).isEqualTo(new PatternReach.Inside());
     assertThat(reach("^[^t]{150}[ab](a|b|[ac]){150}\\b")).isInstanceOf(PatternReach.Unclear.class);
@@ -70,7 +70,7 @@ class PatternReachTest {
 
   /** Checks random patterns against every short string. A failure message includes the seed. */
   @Test
-  void reachAgreesWithBruteForce() {
+  void analysisAgreesWithBruteForceMatching() {
     long seed = Long.getLong("spike.seed", System.nanoTime());
     Random random = new Random(seed);
     List<String> texts = texts("ab/", 6);

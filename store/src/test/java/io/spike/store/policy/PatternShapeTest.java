@@ -23,7 +23,7 @@ class PatternShapeTest {
       "^ab{2}c ab ab false", "^ab{0,2}cde a cde false", "^é?x '' x false", "^a\\Qb\\E '' '' false",
       "^a\\x62c a a false",
       "^a\\pLbc a bc false", ".* '' '' false", "^$ '' '' true", "^a[$|]bcd a bcd false", "a^b '' a false"})
-  void extractsGuaranteedLiterals(String pattern, String prefix, String required, boolean exact) {
+  void extractsPrefixAndSubstringThatEveryMatchContains(String pattern, String prefix, String required, boolean exact) {
     PatternShape shape = PatternShape.of(pattern);
     assertThat(shape.prefix()).isEqualTo(prefix);
     assertThat(shape.required()).isEqualTo(required);
@@ -31,7 +31,7 @@ class PatternShapeTest {
   }
 
   @Test
-  void shapeAgreesWithRe2OnRandomPatterns() {
+  void extractedLiteralsAgreeWithRe2OnRandomPatterns() {
     Random random = new Random(5);
     int compiled = 0;
     int matches = 0;

@@ -53,19 +53,19 @@ class PolicyLintTest {
   @CsvSource({"^spiffe://spike.ist/alice$,true", "^spiffe://spike\\.ist/alice$,false",
       "^spiffe://spike\\.ist/.*$,false",
       "^spiffe://spike[.]ist/.+$,false", "^spiffe://spike\\.ist/a.b$,true", "^spiffe://[].]x/.{3}$,false"})
-  void unescapedDotInIdIsReported(String id, boolean reported) {
+  void unescapedDotInSpiffeIdPatternIsReported(String id, boolean reported) {
     assertThat(rules(policy("p", id, "^db$", Permission.READ)).contains(Rule.UNESCAPED_DOT)).isEqualTo(reported);
   }
 
   @ParameterizedTest
   @CsvSource({"^tenants/acme/.*$,false", "^tenants/acme.*$,true", "^tenants/.*$,true", "^ten.*$,true", "^db/.*$,false",
       "^.*$,true", "db,true", "^tenants/acme$,true"})
-  void systemPolicyCrossingTenantsIsReported(String path, boolean reported) {
+  void systemPolicyMatchingSeveralTenantsIsReported(String path, boolean reported) {
     assertThat(rules(policy("p", ALICE, path, Permission.READ)).contains(Rule.CROSSES_TENANTS)).isEqualTo(reported);
   }
 
   @Test
-  void tenantPolicyNeverCrossesTenants() {
+  void tenantPolicyIsNeverReportedAsSpanningTenants() {
     for (PatternForm form : PatternForm.values()) {
       ActivePolicy own = new ActivePolicy("p", 1, 1, 1, 1,
           new PolicyText(ALICE, "^.*$", List.of(Permission.READ), form));
@@ -87,7 +87,7 @@ class PolicyLintTest {
   }
 
   @Test
-  void shadowingPolicyAllowsSuperset() {
+  void shadowingPolicyAllowsEverythingThatShadowedPolicyAllows() {
     Random random = new Random(11);
     List<String> ids = List.of(ALICE, "^spiffe://spike\\.ist/.*$", "^spiffe://spike\\.ist/al", ".*", "alice", "^.*$",
         "^spiffe://spike.ist/.*$");
@@ -123,7 +123,7 @@ class PolicyLintTest {
   }
 
   @Test
-  void policyMatchingNoSecretIsUnused() {
+  void policyMatchingNoSecretIsReportedAsUnused() {
     ActivePolicy policy = policy("p", ALICE, "^db/creds$", Permission.READ);
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> false))
         .containsExactly(new Finding("p", Rule.UNUSED, "pathPattern does not match any existing secret"));
@@ -132,7 +132,7 @@ class PolicyLintTest {
   @ParameterizedTest
   @CsvSource({"^spike/system/cipher/encrypt$,true", "^spike/system/cipher/(en|de)crypt$,true",
       "^spike/system/cipher/.*$,false", "^.*crypt$,false"})
-  void policyForOldCipherPathsIsReported(String path, boolean reported) {
+  void policyForObsoleteEncryptionApiPathsIsReported(String path, boolean reported) {
     ActivePolicy policy = policy("p", ALICE, path, Permission.EXECUTE);
 
     assertThat(PolicyLint.of(List.of(policy), PolicySet.of("", List.of(policy)), _ -> false).stream()

@@ -15,7 +15,7 @@ class PolicyPatternTest {
   @ParameterizedTest
   @ValueSource(strings = {"^tenants/acme/.*$", "(a|b)*c", "x{990}", "(a*)*b", "[a-z]{1,63}/[a-z]{1,63}", ".*",
       "^spike/system/acl$"})
-  void ordinaryPatternsHaveNoFault(String pattern) {
+  void ordinaryPatternsAreAccepted(String pattern) {
     assertThat(PolicyPattern.fault("pathPattern", pattern, MAX)).isNull();
   }
 
@@ -29,7 +29,7 @@ class PolicyPatternTest {
       "a( 'p is not a valid RE2 pattern: missing closing )'",
       "'(?=a)b' 'p is not a valid RE2 pattern: invalid or unsupported Perl syntax'",
       "(a)\\1 'p is not a valid RE2 pattern: invalid escape sequence'", "'' 'p must be 1 to 500 bytes long, not 0'"})
-  void hostilePatternsAreRejectedBeforeCompilation(String pattern, String fault) {
+  void expensiveOrInvalidPatternsAreRejectedWithReason(String pattern, String fault) {
     assertThat(PolicyPattern.fault("p", pattern, MAX)).isEqualTo(fault);
   }
 
@@ -65,7 +65,7 @@ class PolicyPatternTest {
   }
 
   @Test
-  void matchingFollowsGoSemantics() {
+  void matchingFollowsGoRegexSemantics() {
     assertThat(PolicyPattern.of("db").matches("a/db/c")).isTrue();
     assertThat(PolicyPattern.of("^db$").matches("db\n")).isFalse();
     assertThat(PolicyPattern.of("^db.*$").matches("db\nx")).isFalse();

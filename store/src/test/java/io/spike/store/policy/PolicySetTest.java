@@ -25,7 +25,7 @@ class PolicySetTest {
 
   @ParameterizedTest
   @EnumSource(Permission.class)
-  void policyGrantsListedPermissionsAndSuperGrantsAll(Permission requested) {
+  void policyGrantsListedPermissionsAndSuperPermissionImpliesAll(Permission requested) {
     for (Permission named : Permission.values()) {
       assertThat(one("^spiffe://spike\\.ist/alice$", "^a$", named).allowing(ALICE, "a", requested).isPresent())
           .isEqualTo(
@@ -48,7 +48,7 @@ class PolicySetTest {
       "^app/(db|web)/.*$ app/other false", "^app/[^/]*/public$ app/db true", "^app/[^/]*/public$ app/db/creds false",
       "/public$ app/db/creds true", "creds app/db/creds/old true", "^(a|b)/x$ a true", "^(a|b)/x$ c false",
       "^app/\\bdb app/other true", "^[a-z]+/ü$ ü false", "^[a-zü]+/x$ ü/ true"})
-  void allowsWithinMatchesAnyPathUnderPrefix(String path, String prefix, boolean reached) {
+  void prefixCheckPassesIfPolicyAllowsAnyPathUnderPrefix(String path, String prefix, boolean reached) {
     PolicySet policies = one("alice$", path, Permission.READ);
     assertThat(policies.allowsWithin(ALICE, prefix, Permission.READ)).isEqualTo(reached);
     assertThat(policies.allowsWithin(ALICE, "", Permission.READ)).isTrue();
@@ -59,7 +59,7 @@ class PolicySetTest {
   @ParameterizedTest
   @CsvSource({"'',true", "tenants,true", "tenants/acme,true", "tenants/acme/,true", "tenants/acme/db,true",
       "tenants/acme/web,false", "tenants/acme-old,false", "db,false"})
-  void allowsWithinIsConfinedToPolicyTenant(String prefix, boolean reached) {
+  void prefixCheckOfTenantPolicyIsConfinedToItsTenant(String prefix, boolean reached) {
     for (PatternForm form : PatternForm.values()) {
       PolicySet policies = PolicySet.of("acme", List.of(policy("p", ALICE,
           form == PatternForm.FULL ? "^tenants/acme/db/x$" : "^db/x$", form, Permission.READ)));
@@ -70,7 +70,7 @@ class PolicySetTest {
   @ParameterizedTest
   @CsvSource({"^spike/system/acl$,true", "spike/system/acl,true", "^spike/system/.*$,true", ".*,true", "^.*$,true",
       "acl,false", "system,false", "spike,false", "^spike,false", "acl$,false"})
-  void reservedPathsRequireFullPathMatch(String path, boolean reached) {
+  void reservedPathIsGrantedOnlyIfPatternMatchesWholePath(String path, boolean reached) {
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
         .allowing(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
     assertThat(one("^spiffe://spike\\.ist/alice$", path, Permission.WRITE)
@@ -82,7 +82,7 @@ class PolicySetTest {
   @ParameterizedTest
   @CsvSource({"^spiffe://spike\\.ist/alice$,true", "^spiffe://spike\\.ist/.*$,true", ".*,true", "^.*$,true",
       "spiffe://spike\\.ist/alice,false", "alice,false"})
-  void reservedPathsRequireFullIdentityMatch(String caller, boolean reached) {
+  void reservedPathIsGrantedOnlyIfPatternMatchesWholeSpiffeId(String caller, boolean reached) {
     assertThat(one(caller, "^spike/system/acl$", Permission.WRITE)
         .allowing(ALICE, ReservedPaths.ACL, Permission.WRITE).isPresent()).isEqualTo(reached);
     assertThat(ReservedPaths.fault(caller, "^spike/system/acl$") == null).isEqualTo(reached);
@@ -103,7 +103,7 @@ class PolicySetTest {
 
   /** A pattern that can only mean full paths is treated as such. If it names another tenant, it matches nothing. */
   @Test
-  void patternFormIsInferredFromPattern() {
+  void pathPatternIsClassifiedAsAbsoluteOrTenantRelative() {
     assertThat(PatternForm.of("", "^db")).isEqualTo(PatternForm.FULL);
     assertThat(PatternForm.of("pepsi", "^tenants/pepsi/db")).isEqualTo(PatternForm.FULL);
     assertThat(PatternForm.of("pepsi", "tenants/pepsi/db")).isEqualTo(PatternForm.FULL);
@@ -114,7 +114,7 @@ class PolicySetTest {
   }
 
   @Test
-  void indexAgreesWithLinearScan() {
+  void indexedPolicyLookupAgreesWithLinearScan() {
     Random random = new Random(3);
     String[] callers = {"^spiffe://spike\\.ist/app-%d$", "^spiffe://spike\\.ist/app-%d", "app-%d", ".*",
         "^spiffe://.*/app-%d$"};

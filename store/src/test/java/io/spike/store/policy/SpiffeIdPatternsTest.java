@@ -33,7 +33,7 @@ class SpiffeIdPatternsTest {
       "^spiffe://a/(b|c)$ true", "^spiffe://a/[^/]+$ true", "^spiffe://a_b/c{2}$ true", "(?i)^spiffe://a/b$ true",
       "^(spiffe://a/b|spiffe://c/d)$ true", "^spiffe://a/b$|^spiffe://c/d$ true", "^spiffe://a/b\\z true",
       "^spiffe:\\/\\/a/\\p{Ll}+$ true", "^\\Qspiffe://a.b/c\\E$ true", "^spiffe://a/ true"})
-  void onlyNewSyntaxNeedsNewFeatureLevel(String pattern, boolean isNew) {
+  void onlyExtendedRegexSyntaxRequiresHigherFeatureLevel(String pattern, boolean isNew) {
     assertThat(SpiffeIdPatterns.fault(pattern)).isNull();
     assertThat(text(pattern, "^a$").since()).isEqualTo(isNew ? FeatureLevel.RE2_ID_PATTERNS : FeatureLevel.FIRST);
   }
@@ -41,7 +41,7 @@ class SpiffeIdPatternsTest {
   @ParameterizedTest
   @ValueSource(strings = {"alice", ".*", "^", "^/people/.*$", "spiffe:/a", "^spiffe://a/web|pay$", "^spiffe://a/b$|",
       "^(spiffe://a/b|)", "^(spiffe://a/)?b$", "^.........a$"})
-  void alternativeWithoutSchemeIsRejected(String pattern) {
+  void regexAlternativeWithoutSpiffeSchemeIsRejected(String pattern) {
     assertThat(SpiffeIdPatterns.fault(pattern)).contains("in every alternative");
   }
 
@@ -49,13 +49,13 @@ class SpiffeIdPatternsTest {
   @CsvSource(delimiter = ' ', value = {"^spiffe://a/(b|c)$ true", "^spiffe://a/b$|^spiffe://a/c$ true",
       "(?i)^spiffe://a/\\pL$ true", "^spiffe://a/b|spiffe://a/c$ false", "^spiffe://a/b$|spiffe://a/c$ false",
       "^?spiffe://a/b$ false", "^spiffe://a/b\\$ false", "^spiffe://a/(b|c$) false"})
-  void reservedPathsRequireAnchorsInEveryAlternative(String pattern, boolean accepted) {
+  void policyForReservedPathMustAnchorEveryRegexAlternative(String pattern, boolean accepted) {
     assertThat(ReservedPaths.fault(pattern, "^spike/system/acl$") == null).isEqualTo(accepted);
   }
 
   /** Compares the index, the literal shortcuts, shadowing and the anchor and scheme checks with RE2 itself. */
   @Test
-  void analysesAgreeWithRe2OnRandomPatterns() {
+  void optimizedMatchingAndValidationAgreeWithRe2OnRandomPatterns() {
     Random random = new Random(48);
     ActivePolicy previous = new ActivePolicy("previous", 1, 1, 1, 1, text("^spiffe://a/.*$", "^.*$"));
     int matches = 0;

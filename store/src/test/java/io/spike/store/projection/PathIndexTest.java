@@ -35,7 +35,7 @@ class PathIndexTest {
   }
 
   @Test
-  void findExcludesLaterSequences() {
+  void findExcludesPathsCreatedAfterGivenLogPosition() {
     index.set(runs(List.of(new SecretPath("a", 2), new SecretPath("b", 1), new SecretPath("c", 3))));
     index.add(new SecretPath("bb", 4));
     assertThat(index.find("", 2)).containsExactly("a", "b");
@@ -53,7 +53,7 @@ class PathIndexTest {
 
   /** Includes characters that UTF-8 orders differently, and enough paths for a parallel merge. */
   @Test
-  void largeIndexUsesStringOrder() {
+  void largeIndexSortsNonAsciiPathsInJavaStringOrder() {
     String[] letters = {"a", "b", "/", "\u00e9", "\u4e00", "\ue000", "\uffee", "\ud83d\ude00", "\ud83d\ude01"};
     Random random = new Random(1);
     Set<String> paths = new TreeSet<>();
@@ -94,7 +94,7 @@ class PathIndexTest {
   }
 
   @Test
-  void mergingBoundsNumberOfArrays() throws InterruptedException {
+  void backgroundMergingKeepsNumberOfSortedArraysSmall() throws InterruptedException {
     add(40 * PathRun.MAX);
     awaitMerges();
     assertThat(index.arrays()).isLessThan(7);
@@ -103,7 +103,7 @@ class PathIndexTest {
 
   /** Each round resets a little later after the merge starts, so that some rounds interrupt it. */
   @Test
-  void setDiscardsInFlightMerge() throws InterruptedException {
+  void replacingContentsDiscardsInFlightMerge() throws InterruptedException {
     for (int later = 0; later < PathRun.MAX; later += 64) {
       add(8 * PathRun.MAX + later);
       index.set(runs(List.of(new SecretPath("new", 1))));

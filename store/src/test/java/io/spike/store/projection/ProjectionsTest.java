@@ -199,7 +199,7 @@ class ProjectionsTest {
   }
 
   @Test
-  void projectionRebuildsOnlyForDifferentLog() throws InterruptedException, IOException {
+  void snapshotInstallRebuildsProjectionOnlyIfLogDiffers() throws InterruptedException, IOException {
     RecordingProjection projection = new RecordingProjection("index");
     f.put(0, "a", "{}");
     f.store.projections().add(projection);

@@ -38,7 +38,7 @@ class DatabaseTest {
   }
 
   @Test
-  void damageIsDistinguishedAndReportedToListener() throws Exception {
+  void corruptionThrowsSpecificExceptionAndNotifiesListener() throws Exception {
     try (Database database = Database.open(directory)) {
       database.write(List.of(Change.put(Family.HEADS, new byte[]{1}, new byte[100])));
     }
@@ -86,7 +86,7 @@ class DatabaseTest {
   }
 
   @Test
-  void walkAgreesWithPointLookups() throws Exception {
+  void iteratorLookupsAgreeWithPointLookups() throws Exception {
     try (Database database = Database.open(directory)) {
       List<Change> rows = new ArrayList<>();
       for (int i = 10; i < 100; i++) {

@@ -47,7 +47,7 @@ class ScrubTest {
 
   @ParameterizedTest
   @EnumSource(value = Family.class, names = "META", mode = EnumSource.Mode.EXCLUDE)
-  void changedByteInAnyFamilyIsDetected(Family family) throws Exception {
+  void changedByteInAnyColumnFamilyIsDetected(Family family) throws Exception {
     List<String> intact;
     try (StoreFixture f = history("live")) {
       intact = pass(f.store, 1 << 24);
@@ -88,7 +88,7 @@ class ScrubTest {
   }
 
   @Test
-  void frozenRowsIgnoreLaterWrites() throws Exception {
+  void hashOfDatabaseSnapshotIgnoresLaterWrites() throws Exception {
     try (StoreFixture f = history("live")) {
       FrozenRows rows = freeze(f.store);
       byte[] before = hash(rows).hash();
@@ -101,7 +101,7 @@ class ScrubTest {
   }
 
   @Test
-  void compactionWaitsForFrozenRows() throws Exception {
+  void compactionWaitsUntilScrubSnapshotIsClosed() throws Exception {
     try (StoreFixture f = history("live")) {
       FrozenRows rows = freeze(f.store);
       Thread rewriting = Thread.ofVirtual().start(() -> {
@@ -121,7 +121,7 @@ class ScrubTest {
   }
 
   @Test
-  void slowRangeIsAbandonedAndClosedStoreThrows() throws Exception {
+  void scrubGivesUpIfTooSlowAndThrowsOnClosedStore() throws Exception {
     FrozenRows rows;
     try (StoreFixture f = history("live")) {
       rows = freeze(f.store);

@@ -53,7 +53,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void deletedVersionsCountAgainstLimit() {
+  void deletedVersionsCountAgainstMaxVersions() {
     write(3, 3);
     delete(2L);
     write(1, 3);
@@ -70,7 +70,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void writeAfterDeletingAllKeepsOldestAtZero() {
+  void writeAfterDeletingAllVersionsLeavesOldestVersionFieldZero() {
     write(1);
     delete();
     write(1);
@@ -78,7 +78,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void firstWriteFixesVersionLimit() {
+  void maxVersionsIsSetByFirstWriteOnly() {
     write(1, 2);
     write(3, 10);
     assertThat(state()).isEqualTo("current=4 oldest=3 [3, 4]");
@@ -108,14 +108,14 @@ class SecretDeciderTest {
   }
 
   @Test
-  void versionZeroResolvesBeforeDeleting() {
+  void deletingVersionZeroTargetsVersionCurrentBeforeRequest() {
     write(3);
     delete(3L, 0L);
     assertThat(state()).isEqualTo("current=2 oldest=1 [1, 2, -3]");
   }
 
   @Test
-  void unknownVersionsAreSkipped() {
+  void deleteSkipsUnknownVersions() {
     write(2);
     delete(9L, -1L, 1L);
     assertThat(state()).isEqualTo("current=2 oldest=2 [-1, 2]");
@@ -151,7 +151,7 @@ class SecretDeciderTest {
   // ---- undelete
 
   @Test
-  void undeleteWithoutDeletedTargetIsRejected() {
+  void undeleteOfLiveOrUnknownVersionIsRejected() {
     write(2);
     delete(2L);
     assertThat(undelete()).isEqualTo(NOTHING);
@@ -162,7 +162,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void undeleteDefaultsToHighestWhenNoneIsLive() {
+  void undeleteDefaultsToHighestVersionWhenAllAreDeleted() {
     write(2);
     delete(1L, 2L);
     assertThat(undelete()).isNull();
@@ -236,7 +236,7 @@ class SecretDeciderTest {
   }
 
   @Test
-  void destroyCoversDeletedVersionsAndSkipsUnknown() {
+  void destroyAppliesToDeletedVersionsAndSkipsUnknownOnes() {
     write(2);
     delete(1L);
     destroy(1L, 7L, -1L);

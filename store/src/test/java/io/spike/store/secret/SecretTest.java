@@ -13,7 +13,7 @@ class SecretTest {
 
   /** This runs on the apply path, and a secret may have ten thousand versions. */
   @Test
-  void withValuesScansVersionsOnce() {
+  void findingUndestroyedVersionsScansVersionListOnce() {
     int many = 1000;
     AtomicInteger lookups = new AtomicInteger();
     List<Version> versions = new AbstractList<>() {

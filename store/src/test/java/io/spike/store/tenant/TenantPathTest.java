@@ -13,7 +13,7 @@ class TenantPathTest {
   @CsvSource({"db/creds,'',db/creds", "tenants/pepsi/db/creds,pepsi,db/creds", "tenants/p-1//a/,p-1,/a/",
       "tenants2/pepsi/x,'',tenants2/pepsi/x", "a/tenants/pepsi/x,'',a/tenants/pepsi/x", "//a,'',//a",
       "tenants/pepsi/tenants/cola/x,pepsi,tenants/cola/x"})
-  void pathParsesToTenantOrSystem(String full, String tenant, String path) {
+  void pathWithoutTenantPrefixBelongsToSystemTenant(String full, String tenant, String path) {
     assertThat(TenantPath.parse(full)).isEqualTo(new TenantPath(tenant, path));
     assertThat(TenantPath.parse(full).full()).isEqualTo(full);
   }

@@ -18,7 +18,7 @@ class TenantTableTest {
 
   /** Numbers may have gaps of any size, because older logs accepted any number above the last. */
   @Test
-  void tableBehavesAsPersistentSortedMap() {
+  void tableBehavesAsImmutableSortedMap() {
     Random random = new Random(25);
     TenantTable table = TenantTable.of(Map.of());
     TreeMap<Integer, Tenant> expected = new TreeMap<>();
@@ -41,7 +41,7 @@ class TenantTableTest {
   }
 
   @Test
-  void updateAllocationIsIndependentOfSize() {
+  void memoryAllocatedPerUpdateIsIndependentOfTenantCount() {
     assertThat(bytesAllocatedPerUpdate(10_000)).isEqualTo(bytesAllocatedPerUpdate(10)).isLessThan(4096);
   }
 
