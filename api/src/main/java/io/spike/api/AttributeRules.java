@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates {@link SecretAttributes}, for the server and the CLI. Like those of {@link Validation}, each method returns null for valid
- * input. Otherwise its message starts with the name of the field.
+ * Validates a secret's type, labels, annotations and validity period ({@link SecretAttributes}), for the server and the
+ * CLI. Each check returns null for valid input, and otherwise an error message that starts with the name of the field.
  */
 public final class AttributeRules {
 

@@ -1,8 +1,9 @@
 package io.spike.api;
 
 /**
- * SPIKE's blob format, used in stream mode and in files: a version byte, a 12-byte nonce, then the AES-256-GCM
- * ciphertext (no AAD) ending with its 16-byte tag.
+ * The binary format of data encrypted through the encryption-as-a-service API, in streams and in files: a version byte,
+ * a 12-byte nonce, then the AES-256-GCM ciphertext (no AAD) ending with its 16-byte tag. Compatible with the original
+ * Go SPIKE.
  */
 public final class CipherFormat {
 

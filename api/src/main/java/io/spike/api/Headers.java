@@ -1,6 +1,9 @@
 package io.spike.api;
 
-/** The HTTP headers that extend SPIKE's API. SPIKE's own clients neither send nor read them. */
+/**
+ * The HTTP headers that this implementation adds to the API of the original Go SPIKE, whose clients neither send nor
+ * read them.
+ */
 public final class Headers {
 
   /**

@@ -1,6 +1,9 @@
 package io.spike.api;
 
-/** Size limits that servers enforce. SPIKE itself has no limit on bodies or values. */
+/**
+ * Size limits that servers enforce. "SPIKE" below is the original Go implementation, which has no limit on bodies or
+ * values.
+ */
 public final class Limits {
 
   /** The maximum size of a request body in bytes. */

@@ -7,8 +7,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * Keeps one provider's authorization code from being sent to another (RFC 9700, section 4.4). The response to a login at an untrusted
- * provider must name that provider in {@code iss} (RFC 9207), or arrive at a redirect URI that no other provider has.
+ * Defends OAuth logins against mix-up attacks, in which one identity provider's authorization code is sent to another
+ * (RFC 9700, section 4.4). The response to a login at an untrusted provider must name that provider in {@code iss} (RFC
+ * 9207), or arrive at a redirect URI that no other provider has.
  */
 public final class MixUpDefense {
 

@@ -1,14 +1,17 @@
 package io.spike.api;
 
 /**
- * Paths and {@code action} values. SPIKE's routes are all {@code POST}; the operation is the path plus the query parameter
- * {@code action}, absent meaning empty. Matching is exact and case-sensitive.
+ * The URL paths of the HTTP API, and the values of the {@code action} query parameter that selects an operation on a
+ * path. Matching is exact and case-sensitive. Routes of the original Go SPIKE are all {@code POST}; an <i>extension</i>
+ * is a route that only this implementation has. <i>Nexus</i> is the secret store server, a <i>Keeper</i> is a server
+ * that holds one Shamir shard of the root key, and a <i>pilot</i> is an administrator's identity, for the whole cluster
+ * (superuser) or for one tenant or folder (scoped).
  */
 public final class Routes {
 
-  /** Put ({@link #ACTION_NONE}), get, delete, undelete and list; destroy is an extension. */
+  /** Secrets: put ({@link #ACTION_NONE}), get, delete, undelete and list; destroy is an extension. */
   public static final String SECRETS = "/v1/store/secrets";
-  /** Get only. */
+  /** Reads a secret's metadata; the only action is get. */
   public static final String SECRETS_METADATA = "/v1/store/secrets/metadata";
   /** {@code POST}, extension: writes or patches a secret, with optional check-and-set. */
   public static final String SECRETS_WRITE = "/v1/secrets/write";
@@ -38,7 +41,7 @@ public final class Routes {
   public static final String SECRETS_DETAILS = "/v1/secrets/details";
   /** Extension: put ({@link #ACTION_NONE}), list and delete the mount aliases of the Vault API. */
   public static final String MOUNTS = "/v1/secrets/mounts";
-  /** Put or replace ({@link #ACTION_NONE}), get, delete, list. */
+  /** Access policies: put or replace ({@link #ACTION_NONE}), get, delete, list. */
   public static final String POLICIES = "/v1/acl/policy";
   /** {@code POST}, extension: explains whether an identity may perform an action. */
   public static final String POLICY_EXPLAIN = "/v1/acl/explain";
@@ -95,10 +98,10 @@ public final class Routes {
   public static final String AUDIT_KEY = "/v1/audit/key";
   /** {@code POST}, extension: proves one entry. For pilots and auditors whose scope includes it. */
   public static final String AUDIT_PROVE = "/v1/audit/prove";
-  /** {@code POST}, extension: proves that the log extends an older head. For superuser pilots and auditors. */
+  /** {@code POST}, extension: proves that the log extends a checkpoint. For superuser pilots and auditors. */
   public static final String AUDIT_CONSISTENCY = "/v1/audit/consistency";
   /**
-   * {@code POST}, extension: lists log entries with decrypted descriptors. For pilots and auditors, within their scope.
+   * {@code POST}, extension: lists log entries, with who did what. For pilots and auditors, within their scope.
    */
   public static final String AUDIT_LOG = "/v1/audit/log";
   /** {@code POST}, extension: runs an audit query. For pilots and auditors, within their scope. */
@@ -109,7 +112,7 @@ public final class Routes {
   public static final String AUDIT_WHY = "/v1/audit/why";
   /** {@code POST}, extension: simulates policy changes. For pilots and auditors, within their scope. */
   public static final String POLICY_SIMULATE = "/v1/acl/simulate";
-  /** {@code POST}, extension: proves a span of entries. A caller with a scope can prove only its own. */
+  /** {@code POST}, extension: proves that a range of log entries is complete, within the caller's scope. */
   public static final String AUDIT_SPAN = "/v1/audit/span";
   /** {@code GET}, extension: streams the changes that the caller may see, in one long response. */
   public static final String WATCH = "/v1/watch";
@@ -117,7 +120,7 @@ public final class Routes {
   public static final String AUDIT_USES = "/v1/audit/uses";
   /** {@code POST}, extension: who has access to a secret. */
   public static final String AUDIT_WHO_CAN = "/v1/audit/who-can";
-  /** {@code POST}, extension: a tenant's access recording mode. */
+  /** {@code POST}, extension: reads or sets how a tenant's requests are recorded in the audit log. */
   public static final String AUDIT_RECORDING = "/v1/audit/recording";
   /** {@code POST}, extension: the retention of a tenant's access records and denials. */
   public static final String AUDIT_RETENTION = "/v1/audit/retention";
@@ -132,9 +135,9 @@ public final class Routes {
    * For superuser pilots.
    */
   public static final String TENANTS = "/v1/tenants";
-  /** {@code POST}, extension: create ({@link #ACTION_NONE}) or list break-glass grants for a closed tenant. */
+  /** {@code POST}, extension: create ({@link #ACTION_NONE}) or list break-glass grants to a tenant's values. */
   public static final String TENANT_GRANTS = "/v1/tenants/grants";
-  /** {@code POST}, extension: update ({@link #ACTION_UPDATE}) or list the limits of a tenant's scopes. */
+  /** {@code POST}, extension: update ({@link #ACTION_UPDATE}) or list quotas on a tenant's folders (its parts). */
   public static final String TENANT_PARTS = "/v1/tenants/parts";
   /** {@code POST}, extension: restores a tenant's secrets to an earlier time, or previews the changes. */
   public static final String TENANT_RESTORE = "/v1/tenants/restore";
@@ -175,9 +178,9 @@ public final class Routes {
   public static final String ACTION_RETURN = "return";
   /** {@code action=shard}: submits a shard of a tenant-held key. */
   public static final String ACTION_SHARD = "shard";
-  /** {@code action=close}: closes a tenant to operators. */
+  /** {@code action=close}: denies superusers access to a tenant's secret values. */
   public static final String ACTION_CLOSE = "close";
-  /** {@code action=open}, of tenants. */
+  /** {@code action=open}: reverses {@link #ACTION_CLOSE}. */
   public static final String ACTION_OPEN = "open";
 
   /** {@code action=add}, of members. */

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Encrypts access records while they wait on the node's disk, packs them into log entries and reads them back.
- * Thread-safe. While the store is sealed, records can still be encrypted for later; everything else throws {@link
- * SealedException}.
+ * Encrypts and decrypts access records, the audit records of requests that this node has served: first while they wait
+ * on the node's disk, then as batches in log entries. Thread-safe. While the store is sealed, records can still be
+ * encrypted for later; everything else throws {@link SealedException}.
  */
 public final class Accesses {
 

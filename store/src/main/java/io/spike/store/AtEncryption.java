@@ -13,7 +13,8 @@ import io.spike.store.secret.VersionEntries;
 import java.util.List;
 
 /**
- * The log state available to commands while they are encrypted.
+ * Supplies what a command needs from the current log before it is encrypted, such as the next tenant number or the
+ * scopes (folders with quotas) that contain a path.
  *
  * @param keys keys of the target tenant
  * @param scopes at least as new as {@code authorizedBy}; if a scope is newer, the log rejects what was authorized

@@ -28,7 +28,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Builds the control proposals that nodes submit to run the cluster, except those for rotations. Thread-safe.
+ * Builds the Raft proposals that nodes submit to run the cluster, such as seal, unseal, membership changes and signed
+ * checkpoints. Key rotations have their own classes. Thread-safe.
  *
  * <p>Methods that need a key throw {@link SealedException} while the store is sealed.
  */

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Finds access and denial records that are past their tenant's retention period, by scanning the log up to the entries
- * of that age. Thread-safe.
+ * Finds audit records (of served and of denied requests) that are past their tenant's retention period, and builds the
+ * proposals that remove them. Scans the log up to the entries of that age. Thread-safe.
  */
 public final class ExpiredRecords {
 

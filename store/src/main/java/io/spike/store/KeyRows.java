@@ -8,7 +8,7 @@ import io.spike.store.entry.PayloadInfo;
 import io.spike.store.log.LogStore;
 import java.util.List;
 
-/** Reads stored rows of wrapped keys. Stateless. */
+/** Decodes the list of wrapped (encrypted) keys that is stored with a log entry. Stateless. */
 final class KeyRows {
 
   private KeyRows() {}

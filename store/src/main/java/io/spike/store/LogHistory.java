@@ -13,8 +13,8 @@ import io.spike.store.projection.Unsealed;
 import java.util.Optional;
 
 /**
- * Reads the past: the store as of an entry, and what an entry recorded. Thread-safe; anything that needs a key throws
- * {@link SealedException} while sealed.
+ * Reads the store as it was at an earlier log entry, and decrypts who did what in an entry. Thread-safe; anything that
+ * needs a key throws {@link SealedException} while sealed.
  */
 public final class LogHistory {
 

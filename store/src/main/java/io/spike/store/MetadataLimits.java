@@ -26,8 +26,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the limits on secrets and bytes with {@linkplain MetadataUse metadata} included, before a proposal is submitted: apply counts
- * only values. Thread-safe; throws {@link SealedException} while sealed.
+ * Checks a write against a tenant's quotas on secrets and bytes before it is proposed, with secret metadata included.
+ * The replicated state machine cannot decrypt metadata, so its own check counts only values. Thread-safe; throws
+ * {@link SealedException} while sealed.
  */
 public final class MetadataLimits {
 

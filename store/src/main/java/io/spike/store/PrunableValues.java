@@ -31,7 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds values that have been unreadable for the whole history period. Thread-safe.
+ * Finds secret values that can be permanently removed because their version was soft-deleted, or dropped by the version
+ * limit, at least 30 days ago (the history period). Thread-safe.
  *
  * <p>Every version becomes unreadable through some entry, so this scans the log up to the entries of that age instead
  * of scanning secrets. Once it has caught up, a day's work is proportional to a day's writes.

@@ -26,7 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the proposals for a root key rotation and reads the share sets of root keys. Thread-safe.
+ * Builds the proposals that rotate the root key: start, rewrap all other keys, close. Also reads each root key's share
+ * set, the Shamir polynomial from which its shards are computed. Each root key has a number, its epoch. Thread-safe.
  *
  * <p>Methods that need a key throw {@link SealedException} while the store is sealed.
  */

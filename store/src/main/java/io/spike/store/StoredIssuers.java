@@ -6,7 +6,10 @@ import io.spike.store.issuer.IssuerHead;
 import io.spike.store.log.LogStore;
 import java.util.List;
 
-/** Reads trusted issuers. Thread-safe; throws {@link SealedException} without the tenant's keys. */
+/**
+ * Reads the stored definitions of trusted JWT issuers. Thread-safe; throws {@link SealedException} without the tenant's
+ * keys.
+ */
 public final class StoredIssuers {
 
   private final LogStore log;

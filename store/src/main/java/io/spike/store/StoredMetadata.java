@@ -10,7 +10,10 @@ import io.spike.store.projection.Unsealed;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads current metadata records. Thread-safe; throws {@link SealedException} while sealed. */
+/**
+ * Reads metadata records: named, encrypted documents in the log that hold secret metadata, token expiries or mount
+ * aliases. Thread-safe; throws {@link SealedException} while sealed.
+ */
 public final class StoredMetadata {
 
   private static final int SYSTEM = 0;

@@ -26,8 +26,9 @@ import java.util.Collection;
 import java.util.function.Supplier;
 
 /**
- * Signs and encrypts tenant export chunks, using the source log's key to sign, and decrypts chunks addressed to this
- * cluster. Thread-safe; throws {@link SealedException} while the store is sealed.
+ * Protects the chunks of a tenant export: signs them with this cluster's log signing key and encrypts them for the
+ * destination cluster, or decrypts and verifies those addressed to this cluster. Thread-safe; throws
+ * {@link SealedException} while the store is sealed.
  */
 public final class TenantChunks {
 

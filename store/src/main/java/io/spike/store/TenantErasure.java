@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Builds the proposals that remove the keys and payloads of erased tenants. Thread-safe. */
+/**
+ * Builds the proposals that complete a tenant's erasure: they remove its keys, then its encrypted data, and finally
+ * record a certificate that no node's files hold either. Thread-safe.
+ */
 public final class TenantErasure {
 
   private static final int SYSTEM = 0;

@@ -22,7 +22,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Manages tenants whose keys are wrapped by a tenant-held key in addition to the root key (ADR-0036). Thread-safe;
+ * Manages tenant-held keys (ADR-0036). Such a key is split among people whom the tenant chooses, its key holders, and
+ * wraps the tenant's keys in addition to the root key, so the cluster cannot unseal that tenant alone. Thread-safe;
  * methods that need keys throw {@link SealedException} while the store is sealed.
  */
 public final class TenantHolders {

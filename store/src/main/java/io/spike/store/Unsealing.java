@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages keys and the state that depends on them, from unseal to seal. They are decrypted with the root key while the
- * log keeps applying, then kept current on the apply thread. Thread-safe.
+ * Seals and unseals this node's store. Unsealing decrypts the keys with the root key and builds the in-memory state
+ * that needs them (tenant names, policies, secret paths) while the log keeps applying. The apply thread then keeps that
+ * state current until sealing wipes it. Thread-safe.
  */
 public final class Unsealing implements LogStore.Follower {
 

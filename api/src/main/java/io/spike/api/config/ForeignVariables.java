@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Variables of SPIKE's own programs that have no effect here. They are ignored, with one warning at server startup. */
+/**
+ * Lists the environment variables of the original Go SPIKE that have no effect in this implementation. They are
+ * ignored, with one warning at server startup.
+ */
 public final class ForeignVariables {
 
   private static final String POOL = "connection pooling is managed automatically";

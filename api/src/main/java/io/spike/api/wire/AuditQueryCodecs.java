@@ -4,7 +4,7 @@ import io.spike.api.AuditPage;
 import io.spike.api.AuditQuery;
 import io.spike.api.AuditRecord;
 
-/** The messages of {@code /v1/audit/query}, see {@code openapi.yaml}. */
+/** JSON codecs for {@code /v1/audit/query}, which searches audit records. */
 public final class AuditQueryCodecs {
 
   public static final Codec<AuditQuery> QUERY = Codecs.of(AuditQuery.class);

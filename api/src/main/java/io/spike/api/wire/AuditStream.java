@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Writes one JSON line per completed request, in the format of SPIKE's audit lines with caller and resource filled in
- * (spike-go.md section 10.1). Thread-safe.
+ * Writes an audit stream for log collectors: one JSON line per completed request, in the format of the original Go
+ * SPIKE, with caller and resource filled in. Thread-safe.
  *
  * <p>The resource can be omitted if the lines go somewhere that must not see secret names; the trail ID and position
  * locate it in the log.

@@ -9,7 +9,10 @@ import io.spike.api.UnusedRequest;
 import io.spike.api.WhoCanAnswer;
 import io.spike.api.WhoCanRequest;
 
-/** The codecs of the audit reports for incident response; see {@code openapi.yaml}. */
+/**
+ * JSON codecs for the audit reports on who used a secret, who can access it and what is unused, and for a tenant's
+ * audit recording mode and retention.
+ */
 public final class AuditUseCodecs {
 
   public static final Codec<SecretUsesRequest> USES_REQUEST = Codecs.of(SecretUsesRequest.class);

@@ -5,7 +5,7 @@ import io.spike.api.DecryptRequest;
 import io.spike.api.EncryptAnswer;
 import io.spike.api.EncryptRequest;
 
-/** The codecs of SPIKE's cipher routes in JSON mode. */
+/** JSON codecs for the encrypt and decrypt routes of encryption as a service. */
 public final class CipherCodecs {
 
   public static final Codec<EncryptRequest> ENCRYPT_REQUEST = Codecs.of(EncryptRequest.class);

@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.ImportCipherKeyAnswer;
 import io.spike.api.ImportCipherKeyRequest;
 
-/** The codecs of the cipher key routes, which SPIKE does not have. */
+/** JSON codecs for importing a decryption key into a tenant's encryption service. */
 public final class CipherKeyCodecs {
 
   public static final Codec<ImportCipherKeyRequest> IMPORT_REQUEST = Codecs.of(ImportCipherKeyRequest.class);

@@ -10,7 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Value formats that few messages use. {@link io.spike.api.JsonField#kind} selects one by name. */
+/**
+ * Readers and writers for JSON value formats that only a few messages use. {@link io.spike.api.JsonField#kind} selects
+ * one by name.
+ */
 final class CustomKinds {
 
   static final Kind<Integer> INT = new Kind<Integer>(0, (in, field, old) -> (int) in.integer(field, old),

@@ -2,7 +2,7 @@ package io.spike.api.wire;
 
 import io.spike.api.EmptyAnswer;
 
-/** Messages without fields of their own. */
+/** JSON codecs for requests and responses that have no fields, other than an error code. */
 public final class EmptyCodecs {
 
   public static final Codec<EmptyAnswer> ANSWER = Codecs.of(EmptyAnswer.class);

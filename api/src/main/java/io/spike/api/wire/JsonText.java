@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/** JSON for people and scripts, as Go's {@code json.MarshalIndent} writes it. */
+/** Formats JSON for command output, as Go's {@code json.MarshalIndent} does. */
 public final class JsonText {
 
   private JsonText() {}

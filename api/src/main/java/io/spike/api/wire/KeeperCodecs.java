@@ -5,7 +5,10 @@ import io.spike.api.ShardAnswer;
 import io.spike.api.VerifyAnswer;
 import io.spike.api.VerifyRequest;
 
-/** The messages of SPIKE's Keeper routes and of the bootstrap check. */
+/**
+ * JSON codecs for the routes that store and fetch a root key shard on a Keeper (a server that holds one shard), and for
+ * the check that bootstrap succeeded.
+ */
 public final class KeeperCodecs {
 
   public static final Codec<ContributeRequest> CONTRIBUTE_REQUEST = Codecs.of(ContributeRequest.class);

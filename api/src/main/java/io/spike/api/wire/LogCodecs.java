@@ -4,7 +4,7 @@ import io.spike.api.LogAnswer;
 import io.spike.api.LogEntry;
 import io.spike.api.LogRequest;
 
-/** The messages of {@code /v1/audit/log}, see {@code openapi.yaml}. */
+/** JSON codecs for {@code /v1/audit/log}, which lists entries of the event log. */
 public final class LogCodecs {
 
   public static final Codec<LogRequest> REQUEST = Codecs.of(LogRequest.class);

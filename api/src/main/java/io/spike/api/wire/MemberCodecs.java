@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.MemberRequest;
 import io.spike.api.MembersAnswer;
 
-/** The messages of {@code /v1/cluster/members}, see {@code openapi.yaml}. */
+/** JSON codecs for {@code /v1/cluster/members}, which lists, adds and removes Raft members. */
 public final class MemberCodecs {
 
   public static final Codec<MemberRequest> REQUEST = Codecs.of(MemberRequest.class);

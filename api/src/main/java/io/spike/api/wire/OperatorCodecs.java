@@ -4,7 +4,7 @@ import io.spike.api.RecoverAnswer;
 import io.spike.api.RestoreAnswer;
 import io.spike.api.RestoreRequest;
 
-/** The messages of SPIKE's operator routes. */
+/** JSON codecs for the routes that export recovery shards of the root key and submit them again. */
 public final class OperatorCodecs {
 
   public static final Codec<RecoverAnswer> RECOVER_ANSWER = Codecs.of(RecoverAnswer.class);

@@ -5,7 +5,9 @@ import io.spike.api.ExplainRequest;
 import io.spike.api.LintAnswer;
 import io.spike.api.LintRequest;
 
-/** The messages of {@code /v1/acl/explain} and {@code /v1/acl/lint}, see {@code openapi.yaml}. */
+/**
+ * JSON codecs for explaining an access decision ({@code /v1/acl/explain}) and linting policies ({@code /v1/acl/lint}).
+ */
 public final class PolicyCheckCodecs {
 
   public static final Codec<ExplainRequest> EXPLAIN_REQUEST = Codecs.of(ExplainRequest.class);

@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.PolicyHistoryAnswer;
 import io.spike.api.PolicyHistoryRequest;
 
-/** The messages of {@code /v1/acl/history}, see {@code openapi.yaml}. */
+/** JSON codecs for {@code /v1/acl/history}, which lists the versions of a policy. */
 public final class PolicyHistoryCodecs {
 
   public static final Codec<PolicyHistoryRequest> REQUEST = Codecs.of(PolicyHistoryRequest.class);

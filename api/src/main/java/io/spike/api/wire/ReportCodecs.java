@@ -6,7 +6,7 @@ import io.spike.api.Difference;
 import io.spike.api.WhyAnswer;
 import io.spike.api.WhyRequest;
 
-/** The messages of reports on the log, see {@code openapi.yaml}. */
+/** JSON codecs for two audit reports: what changed between two times (diff), and why a request was denied. */
 public final class ReportCodecs {
 
   public static final Codec<DiffRequest> DIFF_REQUEST = Codecs.of(DiffRequest.class);
@@ -16,7 +16,7 @@ public final class ReportCodecs {
 
   private ReportCodecs() {}
 
-  /** One as a JSON object without line breaks. */
+  /** Encodes one item as a JSON object without line breaks. */
   public static byte[] line(Difference difference) {
     return DifferenceCodec.INSTANCE.encode(difference);
   }

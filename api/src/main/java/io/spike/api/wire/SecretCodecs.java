@@ -8,7 +8,7 @@ import io.spike.api.SecretMetadataAnswer;
 import io.spike.api.SecretVersionsRequest;
 import java.util.Arrays;
 
-/** The messages of SPIKE's secret routes. */
+/** JSON codecs for the secret routes that are compatible with the original Go SPIKE: put, get, list and metadata. */
 public final class SecretCodecs {
 
   public static final Codec<PutSecretRequest> PUT_REQUEST = Codecs.of(PutSecretRequest.class);

@@ -4,7 +4,7 @@ import io.spike.api.SimulateAnswer;
 import io.spike.api.SimulateAnswer.Effect;
 import io.spike.api.SimulateRequest;
 
-/** The messages of {@code /v1/acl/simulate}, see {@code openapi.yaml}. */
+/** JSON codecs for {@code /v1/acl/simulate}, which shows who would gain or lose access after a policy change. */
 public final class SimulateCodecs {
 
   public static final Codec<SimulateRequest> REQUEST = Codecs.of(SimulateRequest.class);
@@ -12,7 +12,7 @@ public final class SimulateCodecs {
 
   private SimulateCodecs() {}
 
-  /** One as a JSON object without line breaks. */
+  /** Encodes one item as a JSON object without line breaks. */
   public static byte[] line(Effect effect) {
     return SimulateAnswerEffectCodec.INSTANCE.encode(effect);
   }

@@ -3,7 +3,10 @@ package io.spike.api.wire;
 import io.spike.api.TenantPartRequest;
 import io.spike.api.TenantPartsAnswer;
 
-/** The messages of {@code /v1/tenants/parts}, see {@code openapi.yaml}. */
+/**
+ * JSON codecs for {@code /v1/tenants/parts}, which sets and lists quotas on folders within a tenant. The API calls such
+ * a folder a part; elsewhere it is a scope.
+ */
 public final class TenantPartCodecs {
 
   public static final Codec<TenantPartRequest> REQUEST = Codecs.of(TenantPartRequest.class);

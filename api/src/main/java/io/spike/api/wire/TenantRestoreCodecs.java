@@ -4,7 +4,7 @@ import io.spike.api.TenantRestoreAnswer;
 import io.spike.api.TenantRestoreAnswer.Change;
 import io.spike.api.TenantRestoreRequest;
 
-/** The messages of {@code /v1/tenants/restore}, see {@code openapi.yaml}. */
+/** JSON codecs for {@code /v1/tenants/restore}, which restores a tenant's secrets to an earlier time. */
 public final class TenantRestoreCodecs {
 
   public static final Codec<TenantRestoreRequest> REQUEST = Codecs.of(TenantRestoreRequest.class);
@@ -12,7 +12,7 @@ public final class TenantRestoreCodecs {
 
   private TenantRestoreCodecs() {}
 
-  /** One as a JSON object without line breaks. */
+  /** Encodes one item as a JSON object without line breaks. */
   public static byte[] line(Change change) {
     return TenantRestoreAnswerChangeCodec.INSTANCE.encode(change);
   }

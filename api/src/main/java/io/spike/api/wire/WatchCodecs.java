@@ -3,7 +3,7 @@ package io.spike.api.wire;
 import io.spike.api.Change;
 import io.spike.api.WatchLine;
 
-/** The codecs of a watch response, which has one JSON object per line. */
+/** JSON codecs for a watch response, a stream of changes with one JSON object per line. */
 public final class WatchCodecs {
 
   public static final Codec<Change> CHANGE = Codecs.of(Change.class);

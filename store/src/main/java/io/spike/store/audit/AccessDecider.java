@@ -9,8 +9,8 @@ import io.spike.store.proposal.Refusal;
 import java.util.Optional;
 
 /**
- * Decides whether to accept a node's access records (each number once, ordered by process start and number) and whether
- * records are old enough to remove. Pure; needs no key.
+ * Accepts or rejects audit commands when they are applied. A node's access records are accepted once each, ordered by
+ * process start and record number; records are removed only when they are past their retention. Pure; needs no key.
  */
 final class AccessDecider {
 

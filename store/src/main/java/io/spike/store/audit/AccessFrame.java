@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The access records of one entry. The entry publishes the Merkle root of their salted commitments, so one record can
- * be disclosed without the others.
+ * A batch of access records (audit records of served requests), stored in one log entry. The entry publishes the Merkle
+ * root of their salted hashes, so one record can be disclosed and proven without the others.
  *
  * @param first number of the first record; the others are consecutive
  * @param seed 32 random bytes from which the salts are derived, not copied

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the log has one node's access records in one tenant. There is one head per node and tenant across restarts,
- * since process starts are recorded in order. Immutable.
+ * The last access record (audit record of a served request) that the log holds from one node for one tenant, used to
+ * reject duplicates. Records are ordered by the node's process start, then by number. Immutable.
  *
  * @param last sequence of the stream's newest entry, 0 for none
  * @param start the newest process start that has records, 0 for none
@@ -29,7 +29,7 @@ public record AccessHead(long last, long start, long number) {
     return ofStart < start || ofStart == start && ofNumber <= number;
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 * 3).putShort((short) FORMAT).putLong(last).putLong(start)
         .putLong(number).array();

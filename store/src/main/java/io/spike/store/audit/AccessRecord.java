@@ -5,7 +5,8 @@ import io.spike.store.crypto.DecryptionException;
 import io.spike.store.proto.Access;
 
 /**
- * An audit record of one response, or of several equivalent ones. Contains no value, key or shard.
+ * An audit record of one served request, or of several that differ only in time and request ID. Contains no secret
+ * value, key or shard.
  *
  * @param actor the caller's SPIFFE ID
  * @param operation the requested operation, such as {@code cipher encrypt}

@@ -3,14 +3,17 @@ package io.spike.store.audit;
 import io.spike.store.entry.Fields;
 import java.nio.ByteBuffer;
 
-/** The stored head of a caller's audit stream: the sequence of its newest entry and nothing else. Stateless. */
+/**
+ * Encodes the state that is stored for one caller's denial records: only the sequence of the newest log entry.
+ * Stateless.
+ */
 public final class AuditHeadCodec {
 
   private static final int FORMAT = 1;
 
   private AuditHeadCodec() {}
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public static byte[] encode(long last) {
     return ByteBuffer.allocate(2 + 8).putShort((short) FORMAT).putLong(last).array();
   }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.spike.store.proposal.Mutation;
 
 /**
- * Records denials of one caller.
+ * A write that adds one caller's denied requests to the audit log.
  *
  * @param path the requested secret path, or the route if there is none
  * @param operation the requested operation, such as {@code read}

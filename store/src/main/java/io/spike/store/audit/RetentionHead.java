@@ -10,9 +10,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a tenant's retention stream: how long access records and denials are kept. Immutable.
+ * A tenant's audit retention: how long the records of served requests (access records) and of denied requests are kept,
+ * and up to which log entry expired ones have been removed. Immutable.
  *
- * @param last sequence of the stream's newest entry, 0 for none
+ * @param last sequence of the newest log entry that changed this state, 0 for none
  * @param accessDays days that access records are kept, 0 for unlimited
  * @param denialDays days that denials are kept, 0 for unlimited
  * @param accessRemoved sequence of the newest entry whose access records were removed, 0 for none
@@ -22,7 +23,7 @@ public record RetentionHead(long last, int accessDays, int denialDays, long acce
 
   /** The kinds of record that can expire. */
   public enum Records {
-    /** Access records. */
+    /** Access records. The name appears in the output of log listings, so it cannot change. */
     ANSWERS(1), DENIALS(2);
 
     private final int code;
@@ -56,12 +57,12 @@ public record RetentionHead(long last, int accessDays, int denialDays, long acce
 
   /** Maximum entries per removal. Apply reads each one, so this keeps it fast. */
   public static final int MAX_REMOVED = 500;
-  /** Formats 1 and 2 of subject audit are those of callers' and nodes' streams. */
+  /** Formats 1 and 2 belong to {@link AuditHeadCodec} and {@link AccessHead}, which share this key space. */
   private static final int FORMAT = 3;
 
   /** Before the first entry: unlimited retention. */
   public static final RetentionHead EMPTY = new RetentionHead(0, 0, 0, 0, 0);
-  /** The stream's name in every tenant: SHA-256 of a label, cut to 16 bytes. */
+  /** The key of this state in every tenant: SHA-256 of a label, cut to 16 bytes. */
   public static final Blinded STREAM = Blinded.of(
       Arrays.copyOf(Crypto.sha256("spike/v1/retention".getBytes(StandardCharsets.US_ASCII)), Blinded.BYTES));
 
@@ -86,18 +87,18 @@ public record RetentionHead(long last, int accessDays, int denialDays, long acce
         : new RetentionHead(sequence, accessDays, denialDays, accessRemoved, newest);
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 + 4 + 4 + 8 + 8).putShort((short) FORMAT).putLong(last).putInt(accessDays)
         .putInt(denialDays).putLong(accessRemoved).putLong(denialsRemoved).array();
   }
 
-  /** Whether a stored head of the audit subject is a retention head. */
+  /** Whether these stored bytes hold a retention state, rather than other audit state. */
   static boolean is(byte @Nullable [] stored) {
     return stored != null && ByteBuffer.wrap(stored).getShort() == FORMAT;
   }
 
-  /** The head of the stream; {@link #EMPTY} where nothing was ever set. */
+  /** Decodes the stored state; {@link #EMPTY} if no retention was ever set. */
   public static RetentionHead find(byte @Nullable [] stored) {
     return stored == null || !is(stored) ? EMPTY : decode(stored);
   }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 
-/** Decides whether a checkpoint is valid and due. Pure. */
+/** Accepts or rejects a proposed checkpoint, a signed Merkle tree head of the log, when it is applied. Pure. */
 public final class CheckpointDecider {
 
   /** Minimum log time between two checkpoints, in nanoseconds. */

@@ -11,7 +11,10 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import java.util.Optional;
 
-/** Commands about the log itself. */
+/**
+ * Commands that protect the log's integrity: recording a signed checkpoint, or the state root (a hash of the state) for
+ * replicas to compare.
+ */
 public sealed interface LogCommand extends Command permits LogEvent.Checkpointed, LogCommand.RecordStateRoot {
 
   /**

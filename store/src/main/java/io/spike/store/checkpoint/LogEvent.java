@@ -15,7 +15,10 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Events about the log itself. */
+/**
+ * Events that protect the log's integrity: a signed checkpoint, or a state root (a hash of the state) for replicas to
+ * compare.
+ */
 public sealed interface LogEvent extends Event {
 
   /**

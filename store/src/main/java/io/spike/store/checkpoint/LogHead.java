@@ -7,7 +7,8 @@ import io.spike.store.entry.Header;
 import java.nio.ByteBuffer;
 
 /**
- * The head of the log's own stream. Immutable.
+ * The stored state of the log's checkpoints: the newest signed Merkle tree head and the entry that recorded it.
+ * Immutable.
  *
  * @param last sequence of the stream's newest entry, 0 for none
  * @param size of the newest checkpoint, 0 for none
@@ -28,7 +29,7 @@ public record LogHead(long last, long size, long time, String checkpoint) {
     return new LogHead(header.sequence(), covered, header.logTime(), note);
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     byte[] text = checkpoint.getBytes(UTF_8);
     return ByteBuffer.allocate(2 + 8 * 3 + 4 + text.length).putShort((short) FORMAT).putLong(last)

@@ -8,7 +8,10 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** The C2SP signed-note name and encoding of an Ed25519 key. Stateless. */
+/**
+ * Formats and parses the Ed25519 public key that verifies the log's checkpoints, in the C2SP signed-note format.
+ * Stateless.
+ */
 public final class LogKey {
 
   /** Bytes of a key hash. */

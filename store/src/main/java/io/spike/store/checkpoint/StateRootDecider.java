@@ -4,7 +4,10 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 
-/** Decides whether a state root is due. Pure. */
+/**
+ * Decides whether it is time to record the state root, a running hash of the state that replicas compare to detect
+ * divergence. Pure.
+ */
 public final class StateRootDecider {
 
   /** Minimum log time between two state roots, in nanoseconds. */

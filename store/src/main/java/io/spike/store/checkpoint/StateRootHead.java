@@ -11,7 +11,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The head of the stream of state roots. Immutable.
+ * Tracks replica comparisons: when the state root (a hash of the state) was last recorded, and how far the scrub, a
+ * byte-by-byte comparison of all rows, has progressed. Immutable.
  *
  * @param last sequence of the stream's newest entry, 0 for none
  * @param time its log time, nanoseconds since 1970-01-01T00:00:00Z, 0 for none
@@ -33,7 +34,7 @@ public record StateRootHead(long last, long time, long began, Optional<ScrubRang
         event.scrub().or(() -> scrub));
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     byte[] range = ScrubRangeCodec.encode(scrub);
     return ByteBuffer.allocate(2 + 8 * 3 + range.length).putShort((short) FORMAT).putLong(last)

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of the cluster's stream. Immutable; arrays are not copied and must not be modified.
+ * The replicated cluster-wide state: identity, root key, seal status and feature level. Keepers are the servers that
+ * each hold one Shamir shard of the root key. The cluster epoch increases with each restore or quorum-loss recovery.
+ * Immutable; arrays are not copied and must not be modified.
  *
  * @param clusterId 16 bytes
  * @param root the current root key

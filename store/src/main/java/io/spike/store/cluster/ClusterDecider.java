@@ -5,7 +5,7 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 
-/** Decides cluster commands. Pure. */
+/** Accepts or rejects cluster commands, such as seal, unseal and root key rotation, when they are applied. Pure. */
 final class ClusterDecider {
 
   private ClusterDecider() {}

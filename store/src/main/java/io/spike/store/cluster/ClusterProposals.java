@@ -13,7 +13,9 @@ import java.security.KeyPairGenerator;
 import java.util.Arrays;
 import java.util.List;
 
-/** Builds the cluster proposals that introduce keys. */
+/**
+ * Builds the two Raft proposals that introduce a root key: cluster initialization and the start of a root key rotation.
+ */
 public final class ClusterProposals {
 
   private static final int FIRST_EPOCH = 1;

@@ -10,8 +10,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the steps of a root key rotation. Pure, and needs no key: a wrapped key's owner and root epoch are not
- * encrypted.
+ * Accepts or rejects the steps of a root key rotation (start, rewrap, close) when they are applied. Pure, and needs no
+ * key: a wrapped key's owner and root epoch are not encrypted.
  *
  * <p>All keys to rewrap are in entries before the rotation's first, since nothing is wrapped by the old root key after
  * it.

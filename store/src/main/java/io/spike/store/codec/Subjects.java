@@ -23,8 +23,8 @@ import io.spike.store.tenant.TenantEvent;
 import java.nio.ByteBuffer;
 
 /**
- * Maps each subject to the package that decodes it. This is the only list of subjects; everything else is delegated to
- * the event or command.
+ * Selects the decoder for an event or command by its subject, the type of object that it is about (secret, policy,
+ * tenant and so on). This is the only list of subjects; everything else is delegated to the event or command.
  */
 final class Subjects {
 

@@ -1,8 +1,9 @@
 package io.spike.store.crypto;
 
 /**
- * A tenant-held key, whose shards are kept by key holders outside the cluster. It wraps the tenant's keys and the root
- * key wraps the result, so both are needed to unwrap them. Kept only in memory. Thread-safe; closing wipes it.
+ * A key that a tenant holds itself, split into shards that people outside the cluster keep. It wraps the tenant's keys
+ * and the root key wraps the result, so both are needed to unwrap them. Kept only in memory. Thread-safe; closing wipes
+ * it.
  */
 public final class HoldersKey implements AutoCloseable {
 

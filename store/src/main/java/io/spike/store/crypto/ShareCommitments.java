@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * The public commitments that identify the shards of one root epoch's share set. Immutable.
+ * The public hashes of all Shamir shards of one root key, by which a submitted shard is verified. Immutable.
  *
  * @param clusterId the cluster's random ID
  * @param rootEpoch epoch of the share set, unsigned

@@ -11,9 +11,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * One tenant's decrypted keys: the name key, and the data and audit keys of every tenant key epoch. Thread-safe, and
- * immutable except for closing, so ciphertext always carries the epoch of the key that was used, even during a
- * rotation.
+ * One tenant's decrypted keys: the name key, which hides paths and identities, and the data and audit keys of every
+ * tenant key epoch. Thread-safe, and immutable except for closing, so ciphertext always carries the epoch of the key
+ * that was used, even during a rotation.
  *
  * <p>Blinded names are HMAC-SHA-256 under the name key, truncated to 16 bytes.
  */

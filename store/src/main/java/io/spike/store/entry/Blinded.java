@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 
 /**
- * A 16-byte blinded name of a stream, actor or request. Reveals nothing about the name without the tenant's name key.
+ * A 16-byte keyed hash (truncated HMAC) that the log stores in place of a path, SPIFFE ID or request ID. It supports
+ * lookups, but reveals nothing about the name without the tenant's name key.
  *
  * @param high the first 8 bytes, big-endian
  * @param low the last 8 bytes

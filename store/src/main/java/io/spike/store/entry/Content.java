@@ -1,6 +1,9 @@
 package io.spike.store.entry;
 
-/** Which payloads entries of a kind have besides their facts. */
+/**
+ * Which payloads a log entry of a given kind must or may carry: a descriptor (who, what, why), a value, or wrapped
+ * keys.
+ */
 public enum Content {
   /** None, not even a descriptor, so a sealed node can propose it. */
   NOTHING,

@@ -1,4 +1,4 @@
 package io.spike.store.entry;
 
-/** One entry of the event log: header and facts. */
+/** One entry of the event log: its header and its event, both unencrypted. Encrypted payloads are stored separately. */
 public record Entry(Header header, Event event) {}

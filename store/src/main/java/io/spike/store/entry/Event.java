@@ -4,7 +4,9 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts of an entry. They are unencrypted and permanent, so they must not contain anything that has to be erasable.
+ * The unencrypted data of a log entry, called its facts in docs/verify.md. It is permanent, so it must not contain
+ * anything that has to be erasable. The entries about one object, such as a secret, form a stream; the object's stored
+ * current state is the stream's head.
  *
  * <p>Each subject has its own sealed type in its package, so that its evolver cannot receive another subject's events.
  */

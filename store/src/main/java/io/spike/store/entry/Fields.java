@@ -7,7 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encoding helpers shared by facts and heads. Readers throw {@link IllegalArgumentException} for malformed input. */
+/**
+ * Reads and writes the binary fields that events and stored state have in common. Readers throw
+ * {@link IllegalArgumentException} for malformed input.
+ */
 public final class Fields {
 
   private Fields() {}

@@ -3,8 +3,9 @@ package io.spike.store.entry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that an event is folded into, and the changes that it can make. Changes take effect in the order in which
- * they are made, and the state root covers them.
+ * The replicated state as an event reads and changes it while its log entry is applied. A stream is the entries about
+ * one object, such as a secret, and its head is that object's stored current state. Changes take effect in order, and
+ * the state root (the hash that replicas compare) covers them.
  */
 public interface Fold {
 
@@ -26,7 +27,7 @@ public interface Fold {
   /** Puts the head of the entry's own stream. */
   void put(byte[] head);
 
-  /** The stored head of another stream in the system tenant; null before its first entry. */
+  /** Puts the head of another stream in the system tenant. */
   void put(Subject subject, Blinded stream, byte[] head);
 
   void removeValue(long entry);

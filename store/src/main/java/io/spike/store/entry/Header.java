@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The unencrypted header of an entry. Times are nanoseconds since 1970-01-01T00:00:00Z, 0 for none; all numbers are
- * unsigned and big-endian on disk.
+ * The unencrypted header of a log entry. A stream is the entries about one object, such as a secret; blinded names are
+ * keyed hashes. Times are nanoseconds since 1970-01-01T00:00:00Z, 0 for none; all numbers are unsigned and big-endian
+ * on disk.
  *
  * @param clusterEpoch starts at 1; incremented by a backup restore or a quorum-loss recovery
  * @param sequence position in the event log, from 1 without gaps

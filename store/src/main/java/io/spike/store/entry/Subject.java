@@ -1,6 +1,9 @@
 package io.spike.store.entry;
 
-/** The subject of a stream. Codes are part of the storage format and never reused. */
+/**
+ * The type of object that a log entry is about. The entries about one object form a stream. Codes are part of the
+ * storage format and never reused.
+ */
 public enum Subject {
   /** The cluster: initialization, keys, seal. One stream, in tenant 0. */
   CLUSTER(1),

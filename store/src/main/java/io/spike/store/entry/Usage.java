@@ -3,8 +3,8 @@ package io.spike.store.entry;
 import java.nio.ByteBuffer;
 
 /**
- * The usage of a tenant or scope, or an entry's change to it. Stored as a separate head that is written with the entry.
- * Immutable.
+ * What a tenant or scope (a folder with its own quotas) stores, or the change that one log entry makes to that. Updated
+ * atomically with the entry. Immutable.
  *
  * @param secrets secrets that have a version with a value, soft-deleted or not
  * @param versions versions that still have their value
@@ -36,7 +36,7 @@ public record Usage(long secrets, long versions, long bytes, long policies) {
     return new Blinded(Integer.toUnsignedLong(scope), Integer.toUnsignedLong(tenant));
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 * 4).putShort((short) FORMAT).putLong(secrets).putLong(versions).putLong(bytes)
         .putLong(policies).array();

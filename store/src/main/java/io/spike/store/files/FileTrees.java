@@ -121,7 +121,7 @@ public final class FileTrees {
 
   /**
    * Replaces {@code directory} with its complete and durable {@link #successor}. After a crash at any point, {@link
-   * #settle} finds one of the two intact.
+   * #recoverExchange} finds one of the two intact.
    *
    * @param between runs while neither is in place
    */

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
-/** Extracts the audit records from a log entry. Stateless except for its keys. */
+/** Decrypts a log entry and extracts its audit records for the audit index. Stateless except for its keys. */
 final class EntryRecords {
 
   private static final int SYSTEM = 0;

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the rows and the changes to totals for one write to the index. Not thread-safe. */
+/**
+ * Collects one atomic write to the audit index: encrypted records, their secondary index rows, and changes to
+ * precomputed totals. Not thread-safe.
+ */
 final class IndexBatch {
 
   private final SortedRows index;
@@ -88,7 +91,7 @@ final class IndexBatch {
     keys.forEach(key -> sums.merge(ByteBuffer.wrap(key), one, Totals::plus));
   }
 
-  /** The lanes that index the record, in addition to its position. */
+  /** The secondary indexes that list the record, in addition to its position. */
   private List<Lane> lanes(IndexedRecord record, Blinded request) {
     AccessRecord access = record.access();
     List<Lane> lanes = new ArrayList<>();

@@ -32,7 +32,7 @@ public final class IndexReader {
   private static final int SYSTEM = 0;
   /** Number of records decrypted together. */
   private static final int BATCH_SIZE = 200;
-  /** Maximum overflow records that a query examines per lane. */
+  /** Maximum overflow records that a query examines per secondary index. */
   static final int MAX_OVERFLOWS = 1000;
   /** Keeps a page of uses below about 10 MB. */
   static final int MAX_USES = 20_000;
@@ -130,7 +130,7 @@ public final class IndexReader {
     return last;
   }
 
-  /** Each tenant blinds a request id differently, so one lane for each is merged. */
+  /** Each tenant blinds a request id differently, so the results for all tenants are merged. */
   private IndexedRecord.@Nullable Position ofRequest(AuditFilter filter, IndexedRecord.@Nullable Position after,
       int limit,
       Predicate<IndexedRecord> visitor) {
@@ -165,7 +165,7 @@ public final class IndexReader {
     return records(positions.reversed());
   }
 
-  /** The most selective lane for the filter; empty if scanning by position is better. */
+  /** The most selective secondary index for the filter; empty if scanning by position is better. */
   private Optional<Lane> lane(AuditFilter filter) {
     if (!filter.path().isEmpty()) {
       return Optional.of(new Lane(Lane.PATH, names.of(Lane.PATH, filter.path())));

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A secondary index of the records that share an attribute, newest first. Each row lists the positions of one entry's
- * records in one moment, a time bucket of an eighth of a second: {@code u8 table ‖ u64 id ‖ ~u64 moment ‖ ~u64
- * sequence} holds {@code u32 tenant ‖ (u32 nanoseconds ‖ u32 ordinal)*}.
+ * A secondary index of the audit records that share an attribute, such as a caller or path, newest first. Each row
+ * lists the positions of one log entry's records in one time bucket of an eighth of a second: {@code u8 table ‖ u64 id
+ * ‖ ~u64 bucket ‖ ~u64 sequence} holds {@code u32 tenant ‖ (u32 nanoseconds ‖ u32 ordinal)*}.
  *
  * @param table the attribute
  * @param id its blinded value
@@ -28,15 +28,15 @@ record Lane(byte table, long id) {
 
   private static final String TENANTS = "tenants/";
   private static final int MAX_FOLDERS = 2;
-  /** A moment lasts 2^27 nanoseconds. */
+  /** A time bucket lasts 2^27 nanoseconds. */
   private static final int MOMENT = 27;
 
   static final Lane ALL = new Lane(TIME, 0);
   static final Lane GAPS = new Lane(GAP, 0);
 
   /**
-   * The system tenant has no lane of its own, since most of its records concern no tenant; its queries filter the lane
-   * of all records.
+   * The system tenant has no index of its own, since most of its records concern no tenant; its queries filter the
+   * index of all records.
    */
   static Lane ofTenant(String name, Names names) {
     return name.isEmpty() ? ALL : new Lane(TIME, names.of(TIME, name));
@@ -57,7 +57,7 @@ record Lane(byte table, long id) {
     return folders;
   }
 
-  /** The key prefix of this lane's rows. */
+  /** The key prefix of this index's rows. */
   byte[] prefix() {
     return ByteBuffer.allocate(1 + 8).put(table).putLong(id).array();
   }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tenants whose keys were unavailable when the index reached their entries, each with the first skipped entry. Stored
- * in the index. One thread writes; any thread may read.
+ * Tracks the tenants whose log entries the audit index skipped because their keys were unavailable, each with the first
+ * skipped entry, so that it can catch up later. Stored in the index. One thread writes; any thread may read.
  */
 final class MissedTenants {
 

@@ -7,7 +7,10 @@ import io.spike.store.entry.Header;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/** A gap in a node's access record numbers between two of its log entries; both ends are inclusive. */
+/**
+ * A gap in the audit log: a range of access record numbers that is missing between two log entries from the same node.
+ * Both ends are inclusive.
+ */
 record MissingRecords(long first, long last) {
 
   /** The gap before an entry; empty if there is none. */

@@ -4,7 +4,10 @@ import io.spike.store.crypto.TenantKeys;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Blinds names for the index and caches the results. Use for one batch or one query. */
+/**
+ * Hashes paths, identities and policy names with a secret key, so that the audit index can look them up without storing
+ * them. Caches the results; use for one batch or one query.
+ */
 final class Names {
 
   private static final int ANY = -1;

@@ -16,8 +16,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Names each entry after the operation that writes it, as denials and access records do, so that one query finds all
- * three.
+ * Maps a log entry to the name of the API operation that wrote it, such as {@code secret put}. Audit records of served
+ * and denied requests use the same names, so one audit query finds all three. The names are stored in the log and
+ * cannot change: {@code terms} means metadata, and {@code tenant part} a folder with its own quotas.
  */
 public final class OperationNames {
 

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Indexes {@linkplain Indexed#OVERFLOW overflow records} by the paths and callers that they may count, so that a query
- * does not read those of other tenants and callers. The reasons below are stored in the log and distinguish the kinds
- * of record: do not reword them.
+ * Indexes overflow records, which only count denied requests when there are too many to record individually. They are
+ * indexed by the tenants and callers that they may count, so that a query does not read those of others. The reasons
+ * below are stored in the log and distinguish the kinds of record: do not reword them.
  */
 public final class Overflows {
 
@@ -31,7 +31,7 @@ public final class Overflows {
 
   private Overflows() {}
 
-  /** The lanes that index an overflow record. */
+  /** The secondary indexes that list an overflow record. */
   static List<Lane> lanes(AccessRecord overflow, Names names) {
     if (overflow.policy().equals(ANY_CALLER)) {
       return List.of(OF_ANY_CALLER);
@@ -49,7 +49,7 @@ public final class Overflows {
     return lanes;
   }
 
-  /** The lanes whose records may count denials for a filter's tenant, paths and actor. */
+  /** The secondary indexes whose records may count denials for a filter's tenant, paths and actor. */
   static List<Lane> lanes(AuditFilter filter, TenantNames tenants, Names names) {
     String scope = scope(filter, tenants);
     Lane own = lane(scope, filter.actor(), names);

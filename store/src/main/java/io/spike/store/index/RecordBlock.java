@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * The rows that hold records, keyed by position. Each row holds up to 16 adjacent records of one entry, encrypted
- * together, since the overhead of a row exceeds the size of a record.
+ * Encodes the rows of the audit index that hold audit records, keyed by log position. Each row holds up to 16 adjacent
+ * records of one log entry, encrypted together, since the overhead of a row exceeds the size of a record.
  *
- * <p>{@code u8 table ‖ ~u64 sequence ‖ ~u32 block} holds {@code u32 tenant ‖ u16 places ‖ encrypted}, with one bit per
+ * <p>{@code u8 table ‖ ~u64 sequence ‖ ~u32 block} holds {@code u32 tenant ‖ u16 slots ‖ encrypted}, with one bit per
  * slot that has a record, and encrypted is {@code u8 length ‖ node ‖ (u32 policy owner ‖ u8 length ‖ target ‖ u32
  * length ‖ record)*}.
  */
@@ -79,7 +79,7 @@ final class RecordBlock {
         .put(encrypted).array();
   }
 
-  /** Decrypts the records of a row that have the wanted ordinals. */
+  /** Decrypts the records of a row that have the selected ordinals. */
   static List<IndexedRecord> decrypt(byte[] key, byte[] row, RowCipher cipher, IntPredicate selected)
       throws DecryptionException {
     ByteBuffer in = ByteBuffer.wrap(cipher.decrypt(key, row, HEAD));

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongToIntFunction;
 
-/** Purges deleted rows from the index's files, where RocksDB would otherwise keep them until its next compaction. */
+/**
+ * Deletes an erased tenant's rows from the audit index, and purges deleted rows from its files, where RocksDB would
+ * otherwise keep them until its next compaction.
+ */
 final class Removals {
 
   /** Holds a u64 that changes with each deletion. */

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A row that aggregates related records, so that queries need not scan them.
+ * A precomputed count in the audit index, such as the reads of one secret version by one caller, so that queries need
+ * not scan the records. The static methods build the keys of these rows.
  *
  * @param count number of responses
  * @param first time of the first, nanoseconds since 1970

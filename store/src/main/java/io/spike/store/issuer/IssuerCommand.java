@@ -6,7 +6,7 @@ import io.spike.store.proposal.Decision;
 import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 
-/** Issuer commands. */
+/** Commands that create, replace or delete a trusted JWT issuer. */
 public sealed interface IssuerCommand extends Command {
 
   /**

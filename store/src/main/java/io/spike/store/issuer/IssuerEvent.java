@@ -5,7 +5,7 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Fold;
 import io.spike.store.entry.Header;
 
-/** Issuer events. Each can invalidate tokens, so it counts as a change of its tenant's permissions. */
+/** Events of trusted JWT issuers. Each can invalidate tokens, so it counts as a change of its tenant's permissions. */
 public sealed interface IssuerEvent extends Event {
 
   /** An issuer was created or replaced. Its definition is encrypted. */

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of an issuer's stream.
+ * The stored state of a trusted JWT issuer: whether it exists, and which log entry changed it last.
  *
  * @param last sequence of the newest entry; 0 before the first
  * @param exists whether that entry wrote the issuer, and so holds its definition
@@ -16,7 +16,7 @@ public record IssuerHead(long last, boolean exists) {
 
   private static final int FORMAT = 1;
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 + 1).putShort((short) FORMAT).putLong(last).put((byte) (exists ? 1 : 0)).array();
   }

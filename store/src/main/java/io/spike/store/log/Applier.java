@@ -34,8 +34,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides proposals and folds the resulting events into the state. Deterministic: uses only its arguments, with no
- * clock or randomness.
+ * The core of the replicated state machine: accepts or rejects each proposal of a committed Raft entry, and stages the
+ * resulting log entries and state changes. Deterministic: uses only its arguments, with no clock or randomness.
  *
  * <p>One instance applies one batch. Checks run in this order: form, deduplication, expiry, staleness, precondition,
  * rules.

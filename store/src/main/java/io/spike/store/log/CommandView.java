@@ -19,7 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that one command is decided on.
+ * The read-only view of the state against which one command is accepted or rejected. It includes the uncommitted
+ * effects of earlier commands in the same batch.
  *
  * @param state the state after the previous command
  * @param inside the rows after the previous command

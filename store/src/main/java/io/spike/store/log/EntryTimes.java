@@ -5,9 +5,9 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the entry for an instant by binary search and caches the log times that it reads. Landmarks, which are evenly
- * spaced and further apart in a longer log, are cached permanently; other entries temporarily, since reads as of one
- * instant repeat the same search. Valid until the log is replaced, as entries never change. Thread-safe.
+ * Finds the log entry for a point in time by binary search, and caches the entry times that it reads. Landmarks, evenly
+ * spaced entries that are further apart in a longer log, are cached permanently; other entries temporarily, since reads
+ * as of one instant repeat the same search. Valid until the log is replaced, as entries never change. Thread-safe.
  */
 final class EntryTimes {
 

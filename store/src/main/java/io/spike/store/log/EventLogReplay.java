@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Replays an event log from its first entry using only evolvers. It decides no proposal and reads no payload, so it
- * yields the live state root regardless of what has been erased. Not thread-safe; use once.
+ * Rebuilds the state by replaying the event log from its first entry, to verify a backup or reconstruct an earlier
+ * state. It reads no encrypted payload, so it yields the same state root (hash of the state) regardless of what has
+ * been erased. Not thread-safe; use once.
  */
 public final class EventLogReplay {
 

@@ -26,7 +26,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Folds one entry into the state. The result depends only on the entry and the preceding state, so the event log can be
+ * Computes the row changes and the new state that result from one log entry. A head is the stored current state of one
+ * object, such as a secret. The result depends only on the entry and the preceding state, so the event log can be
  * replayed without the original proposals and without payloads that were removed since.
  */
 final class Evolver implements Fold {

@@ -6,8 +6,8 @@ import io.spike.store.entry.Subject;
 import java.nio.ByteBuffer;
 
 /**
- * The keys of the replicated column families, as specified in docs/verify.md. Big-endian, so that byte order is numeric
- * order.
+ * Builds the RocksDB row keys of the replicated column families, as specified in docs/verify.md. Big-endian, so that
+ * byte order is numeric order.
  */
 final class Keys {
 

@@ -32,7 +32,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the event log and its heads: entries, payloads, and the state of secrets, policies and tenants. Needs no key.
+ * The read side of {@link LogStore}: log entries, their encrypted payloads, and the heads (stored current state) of
+ * secrets, policies and tenants. A {@code stream} parameter is the keyed hash of an object's name. Needs no key.
  * Thread-safe.
  */
 public abstract class LogReads {

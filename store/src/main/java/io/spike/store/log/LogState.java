@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log's current state, as one immutable value that readers see atomically.
+ * The log's current position and the state that is kept in memory, as one immutable value that readers see atomically.
  *
  * @param raft the last Raft entry applied
  * @param sequence sequence of the last entry, 0 for none

@@ -32,13 +32,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The on-disk event log and its heads. Applies proposals and publishes the view that readers see; needs no key.
+ * The Raft state machine: applies committed proposals to a RocksDB database that holds the event log and the current
+ * state of every object, then publishes a new {@link LogState} (the view) to readers. It handles only ciphertext, so it
+ * works while the node is sealed.
  *
  * <p>Call the {@link Replica} methods from one thread; everything else is thread-safe.
  */
 public final class LogStore extends LogReads implements Replica {
 
-  /** Follows the log on the apply thread, before the view that holds the entries is published. Must not throw. */
+  /** Is notified of new entries on the apply thread, before readers can see them. Must not throw. */
   public interface Follower {
     /** Receives the next entries, in order. */
     default void applied(List<? extends StoredEntry> entries) {}
@@ -163,7 +165,7 @@ public final class LogStore extends LogReads implements Replica {
     }
   }
 
-  /** Adds a follower, which is notified after the earlier ones. Call before this process applies its first entry. */
+  /** Adds a listener, which is notified after the earlier ones. Call before this process applies its first entry. */
   public void addFollower(Follower next) {
     followers.add(next);
   }
@@ -409,7 +411,7 @@ public final class LogStore extends LogReads implements Replica {
     return file.toString().endsWith(".sst");
   }
 
-  /** Runs {@code work} with apply paused, so that a follower that has caught up misses no entry. */
+  /** Runs {@code work} with apply paused, so that a listener that has caught up misses no entry. */
   public synchronized <T> T withApplyPaused(Supplier<T> work) {
     return work.get();
   }

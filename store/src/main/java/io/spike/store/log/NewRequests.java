@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Bloom filters over the deduplication window, so that most new requests need no lookup. Only a cache: on a possible
- * match, the caller reads the store. Not thread-safe.
+ * Bloom filters over the recent request IDs that are kept to detect retries, so that most new requests need no database
+ * lookup. Only a cache: on a possible match, the caller reads the store. Not thread-safe.
  *
  * <p>Each filter covers a fixed number of records and is dropped with the last of them, or earlier, oldest first, to
  * stay within 16 MiB.

@@ -16,8 +16,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the rows that a batch will certainly need, request records and heads, in bulk. Other rows are read on demand.
- * Serves one batch on one thread.
+ * Reads in bulk the rows that a batch of proposals will certainly need: its request deduplication records, and the
+ * heads (stored current state) of the objects that it changes. Other rows are read on demand. Serves one batch on one
+ * thread.
  */
 final class Prefetch implements BiFunction<Family, byte[], byte @Nullable []> {
 

@@ -13,7 +13,7 @@ import io.spike.store.proposal.Proposal.EncryptedCommand;
 import io.spike.store.proposal.Proposal.EncryptedPayload;
 import java.util.Optional;
 
-/** Structural validation of a proposal before it is decided, independent of the state. Needs no key. */
+/** Checks that a proposal is structurally valid before it is applied, independent of the state. Needs no key. */
 final class ProposalForm {
 
   private ProposalForm() {}

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A running hash of all entries and their effects, so that two replicas either agree completely or differ at a known
- * entry.
+ * Computes the state root: a running hash of all log entries and their effects, so that two replicas either agree
+ * completely or differ at a known entry.
  */
 final class StateRoot {
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Staged changes, with reads that see them. Not thread-safe. */
+/** Buffers the row changes for one atomic database write; reads see the buffered changes. Not thread-safe. */
 final class Transaction {
 
   private static final Comparator<Change> BY_KEY = (a, b) -> Arrays.compareUnsigned(a.key(), b.key());

@@ -18,7 +18,7 @@ final class TreeEdge {
   /** The change that wrote the node, by level. */
   private final @Nullable Change[] newest = new Change[LEVELS];
 
-  /** The node under a key of {@link Family#MERKLE}; null when it is not on the edge, or not known to be. */
+  /** The node under a key of {@link Family#MERKLE}; null when it is not on the frontier, or not known to be. */
   byte @Nullable [] get(byte[] key) {
     Change node = newest[Keys.level(key)];
     return node != null && Arrays.equals(node.key(), key) ? node.value() : null;

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Counts the usage of all tenants from the heads of their secrets and policies. Runs once, at the entry that starts
- * incremental tracking, so that older logs also get the same counts on all nodes.
+ * Counts the secrets, versions, bytes and policies of all tenants by scanning their heads (stored current state). Runs
+ * once, at the entry that starts incremental tracking, so that older logs also get the same counts on all nodes.
  */
 final class UsageCount {
 

@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Callers that wait until a sequence is part of the view. Thread-safe. */
+/**
+ * Lets callers wait until the log entry with a given sequence has been applied and is visible to readers. Thread-safe.
+ */
 final class Waiters {
 
   private record Waiter(long sequence, CompletableFuture<@Nullable Void> done) {}

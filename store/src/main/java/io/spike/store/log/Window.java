@@ -12,8 +12,8 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
- * Finds the expired records of the request deduplication window, oldest first. Caches only scan positions: results
- * depend only on the store. Not thread-safe.
+ * The store remembers each request ID for 20 minutes, to recognize retries. This class encodes those records and finds
+ * the expired ones, oldest first. Caches only scan positions: results depend only on the store. Not thread-safe.
  */
 final class Window {
 

@@ -10,7 +10,7 @@ import io.spike.store.proposal.Refusal;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Commands on metadata records. */
+/** Commands that write metadata records: named, encrypted documents such as a secret's metadata or a token's expiry. */
 public sealed interface MetadataCommand extends Command {
 
   /**

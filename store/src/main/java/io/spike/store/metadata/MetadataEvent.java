@@ -5,7 +5,7 @@ import io.spike.store.entry.Event;
 import io.spike.store.entry.Fold;
 import io.spike.store.entry.Header;
 
-/** Events on metadata records. */
+/** Events of metadata records: named, encrypted documents such as a secret's metadata or a token's expiry. */
 public sealed interface MetadataEvent extends Event {
 
   /** A metadata record was written. Its encrypted text replaces the previous one. */

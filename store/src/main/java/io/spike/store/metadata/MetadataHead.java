@@ -3,14 +3,14 @@ package io.spike.store.metadata;
 import io.spike.store.entry.Fields;
 import java.nio.ByteBuffer;
 
-/** The head of a metadata record's stream: the sequence of its newest entry, which holds the text. */
+/** Encodes the stored state of a metadata record: the sequence of the log entry that holds its current content. */
 public final class MetadataHead {
 
   private static final int FORMAT = 1;
 
   private MetadataHead() {}
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public static byte[] encode(long last) {
     return ByteBuffer.allocate(2 + 8).putShort((short) FORMAT).putLong(last).array();
   }

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A tenant's mount aliases. They share one metadata record, so that its check-and-set protects the rules between them.
+ * A tenant's mount aliases, which map mount paths of the Vault-compatible API to folders. They are stored as one
+ * record, so that its check-and-set protects the rules between them.
  *
  * @param folders by mount path. Each path and folder ends with a slash, except that an empty folder is the whole tenant. No path is a
  *     prefix of another

@@ -3,7 +3,7 @@ package io.spike.store.move;
 import io.spike.store.audit.AuditEvent;
 
 /**
- * Controls of an exported tenant that are not stored among its settings.
+ * The audit retention and key custody of an exported tenant, which are stored separately from its other settings.
  *
  * @param accessDays retention of access records, 0 for unlimited
  * @param denialDays retention of denial records, 0 for unlimited

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * The head of a node's stream: how far its files are known to be purged of removed data. Immutable.
+ * How far one node is known to have purged destroyed secrets and keys from its files on disk. Immutable.
  *
  * @param node its name
  * @param upTo its files hold nothing that entries up to this sequence removed
@@ -39,7 +39,7 @@ public record NodeErasure(String node, long upTo, long last) {
     return new NodeErasure(event.node(), event.upTo(), header.sequence());
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     byte[] name = node.getBytes(StandardCharsets.US_ASCII);
     return ByteBuffer.allocate(2 + 8 + 8 + 2 + name.length).putShort((short) FORMAT).putLong(upTo)

@@ -14,7 +14,10 @@ import io.spike.store.proposal.LogView;
 import io.spike.store.proposal.Refusal;
 import java.nio.ByteBuffer;
 
-/** Events about one node. Each event is also its own command. */
+/**
+ * Events in which a node reports that it has purged destroyed data from its files. Each event is also the command that
+ * proposes it.
+ */
 public sealed interface NodeEvent extends Event, Command {
 
   /**

@@ -1,6 +1,9 @@
 package io.spike.store.policy;
 
-/** What a path pattern is matched against; fixed when a policy is written. Codes are part of the storage format. */
+/**
+ * Whether a policy's path pattern is matched against the full path or the tenant-relative one; fixed when the policy is
+ * written. Codes are part of the storage format.
+ */
 public enum PatternForm {
   /** The full SPIKE path, including {@code tenants/<t>/} for a tenant's secret. */
   FULL(1),

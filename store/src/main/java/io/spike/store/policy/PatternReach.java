@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Whether every path that a pattern matches is below one folder, by whole segments. Analyzes the whole pattern, never
- * just its prefix; an undecidable pattern counts as not confined.
+ * The result of checking whether a policy's path pattern matches only paths below one folder, by whole segments. The
+ * check analyzes the whole pattern, never just its prefix; an undecidable pattern counts as not confined.
  */
 public sealed interface PatternReach {
 

@@ -6,7 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a policy's stream: its state, except for its text. Immutable. Times are nanoseconds since 1970.
+ * The stored current state of a policy: its version numbers, and the log entries that hold its encrypted name and text.
+ * Immutable. Times are nanoseconds since 1970.
  *
  * @param current the active version, 0 for none
  * @param highest the largest version ever assigned; numbering continues when a deleted policy is recreated
@@ -43,7 +44,7 @@ public record Policy(long current, long highest, long text, long created, long u
     };
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     return ByteBuffer.allocate(2 + 8 * 7).putShort((short) FORMAT).putLong(current).putLong(highest)
         .putLong(text).putLong(created).putLong(updated).putLong(named)

@@ -6,7 +6,7 @@ import io.spike.store.proposal.Refusal;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Turns policy commands into events. Pure. */
+/** Accepts or rejects policy writes and deletions when they are applied, and assigns version numbers. Pure. */
 final class PolicyDecider {
 
   private static final long GENERATION = 1;

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The tenant-held keys that key holders have supplied, kept while the node is unsealed. They outlive the projections
- * because they cannot be rebuilt from the log. Thread-safe; closing wipes them, and more can be added afterwards.
+ * The keys that tenants hold themselves and have supplied to this node, kept in memory while it is unsealed. They
+ * survive a rebuild of the other in-memory state because they are not in the log. Thread-safe; closing wipes them, and
+ * more can be added afterwards.
  */
 public final class HoldersKeys implements AutoCloseable {
 

@@ -40,7 +40,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root keys and the decrypted keys of all tenants. One thread writes; any thread may read. Closing wipes every key.
+ * Holds the root keys and the decrypted keys of all tenants, and updates them from log entries. A tenant-held key is
+ * one that the tenant supplies, which wraps its keys in addition to the root key. One thread writes; any thread may
+ * read. Closing wipes every key.
  */
 public final class KeyRing extends KeyedProjection implements KeyWrapping, AutoCloseable {
 

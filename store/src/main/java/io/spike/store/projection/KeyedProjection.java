@@ -7,8 +7,9 @@ import io.spike.store.log.StoredEntry;
 import java.util.List;
 
 /**
- * A projection that every request needs: in memory, discarded on seal, and as current as the readers' view. It blocks
- * apply, so it must be fast. Entries that cannot be decrypted are skipped and reported.
+ * Base class for decrypted in-memory state that is derived from the log and that every request needs. It is updated on
+ * the apply thread, so it is never stale and must be fast; sealing discards it. Entries that cannot be decrypted are
+ * skipped and reported.
  */
 abstract class KeyedProjection implements Projection {
 

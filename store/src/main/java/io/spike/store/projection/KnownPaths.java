@@ -22,7 +22,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The paths of all secrets. One thread writes; any thread may read. */
+/**
+ * Keeps the decrypted paths of all secrets in memory for listings, since the store holds only their hashes. One thread
+ * writes; any thread may read.
+ */
 public final class KnownPaths extends KeyedProjection {
 
   /** In characters; far above what callers can write. */

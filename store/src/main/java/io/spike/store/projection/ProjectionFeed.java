@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Feeds log entries to one projection, on a dedicated thread that runs from {@link #start()} to {@link #close()}. */
+/**
+ * Feeds log entries to one projection (state derived from the log, such as the audit index), on a dedicated thread that
+ * runs from {@link #start()} to {@link #close()}.
+ */
 final class ProjectionFeed implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ProjectionFeed.class);

@@ -1,7 +1,7 @@
 package io.spike.store.projection;
 
 /**
- * The progress of an asynchronous projection.
+ * How far an asynchronous consumer of the log, such as the audit index, has progressed.
  *
  * @param position sequence of the newest entry that it holds
  * @param behind number of entries that it lags behind the view

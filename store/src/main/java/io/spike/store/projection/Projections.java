@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Runs the asynchronous projections. Each is fed from the event log after apply, on its own thread. It may be slow,
- * fail or be rebuilt while the store serves requests, and blocks neither apply nor other projections. Thread-safe.
+ * Runs the asynchronous projections: state derived from the log, such as the audit index. Each is fed on its own thread
+ * after entries are applied. It may be slow, fail or be rebuilt while the store serves requests, and blocks neither
+ * apply nor other projections. Thread-safe.
  */
 public final class Projections implements LogStore.Follower, AutoCloseable {
 

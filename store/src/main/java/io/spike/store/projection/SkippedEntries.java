@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Entries that projections skip because they cannot be fully decrypted. Apply accepts ciphertext that it cannot check,
- * and one faulty proposer must not stop every other node. Thread-safe.
+ * Logs and counts the log entries that this node skips because it cannot decrypt them. The state machine accepts
+ * ciphertext that it cannot check, and one faulty proposer must not stop every other node. Thread-safe.
  */
 public final class SkippedEntries {
 

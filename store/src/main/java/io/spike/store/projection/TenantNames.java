@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tenant names; the system tenant's name is "". One thread writes; any thread may read. */
+/**
+ * Maps tenant numbers to their decrypted names and back; the system tenant's name is "". One thread writes; any thread
+ * may read.
+ */
 public final class TenantNames extends KeyedProjection {
 
   private static final int SYSTEM = 0;

@@ -22,8 +22,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Maps tenant folders to scope numbers. One thread writes; any thread may read. Throws {@link SealedException} for a
- * tenant whose scopes are not loaded, since writes made without them would bypass the limits.
+ * Maps tenant folders that have their own quotas (scopes) to the numbers that the log uses for them. One thread writes;
+ * any thread may read. Throws {@link SealedException} for a tenant whose scopes are not loaded, since writes made
+ * without them would bypass the limits.
  */
 public final class TenantScopes extends KeyedProjection {
 

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The in-memory state of an unsealed node: the projections that every request needs. They are as current as the
- * readers' view, and closing wipes all of them.
+ * The decrypted in-memory state of an unsealed node: keys, tenant names, policies and secret paths. It is updated from
+ * the log before readers see an entry, and closing wipes all of it.
  *
  * <p>One thread writes; any thread may read.
  */

@@ -1,7 +1,7 @@
 package io.spike.store.proposal;
 
 /**
- * The requester, as recorded in the descriptor.
+ * Who made a request and which rule authorized it, as recorded with the log entry for auditing.
  *
  * @param policy the policy or built-in role that allowed or denied the request
  * @param address the peer's address as the node saw it, may be empty

@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A proposed change as deciders see it: without names and values, which are encrypted.
+ * A proposed change as the replicated state machine sees it: without names and values, which are encrypted. A decider
+ * is the function that accepts or rejects it; a stream is the log entries about one object.
  *
  * <p>If the proposer knows all the facts, the command is the {@link io.spike.store.entry.Event} itself, and the decider
  * only accepts or rejects it. Otherwise it is a separate record from which the decider builds the event. Each subject

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a control proposal: one command that a node proposes for itself or for an operator, with who proposed it and
- * why. It does not expire. Not thread-safe.
+ * Builds and encrypts a control proposal: one administrative command, such as a seal or a checkpoint, that a node
+ * submits to Raft for itself or for an operator, with who proposed it and why. It does not expire. Not thread-safe.
  */
 public final class ControlEncrypter {
 

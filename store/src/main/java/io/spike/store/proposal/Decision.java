@@ -2,7 +2,7 @@ package io.spike.store.proposal;
 
 import io.spike.store.entry.Event;
 
-/** A decider's result for one command. */
+/** Whether the replicated state machine accepts a command, with the resulting event, or rejects it. */
 public sealed interface Decision {
 
   /**

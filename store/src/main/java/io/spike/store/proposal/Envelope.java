@@ -17,7 +17,10 @@ import io.spike.store.proto.Descriptor;
 import io.spike.store.proto.Value;
 import java.util.List;
 
-/** The context that all encrypted payloads of a command are bound to. */
+/**
+ * Encrypts the payloads of one command. They are bound to its tenant, target object, kind and request through
+ * authenticated data, so they cannot be moved to another log entry.
+ */
 record Envelope(RootKey root, TenantKeys keys, Blinded stream, EntryKind kind, Blinded request, int ordinal,
     PayloadCipher cipher) {
 

@@ -7,7 +7,10 @@ import io.spike.store.crypto.TenantKeys;
 import io.spike.store.entry.Blinded;
 import java.nio.ByteBuffer;
 
-/** The keyed hash by which the log tells a retry from another request with the same ID. docs/verify.md has the format. */
+/**
+ * Computes a request's fingerprint: the keyed hash of its content, by which the log distinguishes a retry from another
+ * request with the same ID. docs/verify.md has the format.
+ */
 final class Fingerprint {
 
   /** Not the code of any subject, which a canonical command begins with. */

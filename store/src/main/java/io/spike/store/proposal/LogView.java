@@ -11,7 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a decider sees: the log, including earlier entries of the same proposal, and the data attached to the command.
+ * What a command can read while it is accepted or rejected: the log, including earlier entries of the same proposal,
+ * and the data attached to the command. A stream is the entries about one object, and its head is that object's stored
+ * current state.
  */
 public interface LogView {
 

@@ -4,7 +4,7 @@ import io.spike.store.crypto.TenantKeys;
 import io.spike.store.entry.Blinded;
 import java.security.MessageDigest;
 
-/** A committed request that the log still remembers by its ID. */
+/** A recently committed request, found by its ID, with the means to check whether a new request is a retry of it. */
 public final class RecordedRequest {
 
   private final Outcome.Accepted outcome;

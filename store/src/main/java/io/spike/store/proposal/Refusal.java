@@ -3,8 +3,8 @@ package io.spike.store.proposal;
 import java.util.List;
 
 /**
- * An expected rejection by a decider, with one sealed type per subject. Only the Raft position changes. Codes are part
- * of the wire format between nodes.
+ * The reason why the replicated state machine rejected a proposal, grouped by the type of object. A rejection changes
+ * only the Raft position. Codes are part of the wire format between nodes.
  */
 public sealed interface Refusal {
 

@@ -4,7 +4,8 @@ import io.spike.store.entry.Blinded;
 import io.spike.store.entry.Subject;
 
 /**
- * The state of a secret or metadata record that a proposal was derived from.
+ * A precondition of a proposal, like an etcd revision comparison: the secret or metadata record must not have changed
+ * since this log entry.
  *
  * @param sequence the newest entry of its stream; 0 if it has none
  */

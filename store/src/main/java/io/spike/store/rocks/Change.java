@@ -3,7 +3,7 @@ package io.spike.store.rocks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One put or delete. Arrays are not copied.
+ * One RocksDB put or delete, with its input to the state root, the hash that replicas compare. Arrays are not copied.
  *
  * @param value null to delete
  * @param counted the bytes that the state root hashes for the value: the value itself for heads and requests, epoch and

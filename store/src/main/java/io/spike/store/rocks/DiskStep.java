@@ -16,7 +16,7 @@ public enum DiskStep {
   COPY_FORCED,
   /** A column family is about to be rewritten. */
   BEFORE_COMPACTION,
-  /** The flush has finished. */
+  /** The column family was rewritten. */
   AFTER_COMPACTION,
   /** The replacement for the store's directory is complete and on disk. */
   SUCCESSOR_READY,

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small sorted key-value store for rebuildable data. After a crash it holds a consistent state as of some earlier
- * write. It reports corruption, and is usable again once it is {@linkplain #clear cleared}. Thread-safe; disk failures
- * throw {@link UncheckedIOException}.
+ * A small RocksDB key-value store for data that can be rebuilt, such as the audit index. After a crash it holds a
+ * consistent state as of some earlier write. It reports corruption, and is usable again once it is {@linkplain #clear
+ * cleared}. Thread-safe; disk failures throw {@link UncheckedIOException}.
  */
 public final class SortedRows implements AutoCloseable {
 

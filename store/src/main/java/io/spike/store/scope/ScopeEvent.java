@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Scope events, each also its own command. Apply has no keys and cannot tell which secrets are in a scope. The proposer
- * of a secret change therefore names its scopes, and the secrets that predate a new scope are counted in a second
- * entry.
+ * Events of scopes, the tenant folders that have their own quotas; each is also the command that proposes it. The state
+ * machine has no keys and cannot tell which secrets are in a scope. The proposer of a secret change therefore names its
+ * scopes, and the secrets that predate a new scope are counted in a second entry.
  */
 public sealed interface ScopeEvent extends Event, Command {
 

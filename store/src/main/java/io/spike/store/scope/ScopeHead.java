@@ -6,7 +6,8 @@ import io.spike.store.tenant.TenantSettings;
 import java.nio.ByteBuffer;
 
 /**
- * The head of a scope's stream. Its usage is a separate head, {@link io.spike.store.entry.Usage}. Immutable.
+ * The stored state of a scope, a tenant folder with its own quotas. Its {@link io.spike.store.entry.Usage} is stored
+ * separately. Immutable.
  *
  * @param named sequence of its first entry, which holds its path; later entries name the scopes that they are in
  * @param last sequence of its newest entry
@@ -22,7 +23,7 @@ public record ScopeHead(long named, long last, long counted, TenantSettings limi
     return new Blinded(0, Integer.toUnsignedLong(scope));
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     return limits.put(ByteBuffer.allocate(2 + 8 * 3 + limits.size()).putShort((short) FORMAT).putLong(named)
         .putLong(last).putLong(counted)).array();

@@ -4,7 +4,7 @@ import io.spike.store.entry.ScrubRange;
 import java.util.Optional;
 
 /**
- * The digest of a range of rows.
+ * The hash of a range of database rows, which replicas compare to detect corruption.
  *
  * @param hash SHA-256 over each row as u8 number of its family ‖ u32 length ‖ key ‖ u32 length ‖ value; not copied
  * @param next the start of the following rows; empty if there are none

@@ -11,7 +11,10 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Hashes one range of rows. Not thread-safe; use once. */
+/**
+ * Reads and hashes one range of database rows, so that replicas can compare them to detect corruption. Not thread-safe;
+ * use once.
+ */
 public final class Scrub {
 
   /** Bytes read between two rate checks, while the store is held open. */

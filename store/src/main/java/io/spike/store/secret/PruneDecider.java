@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether values may be pruned because they have been unreadable for the history period. Pure. */
+/**
+ * Accepts a command to permanently remove secret values only if their versions were soft-deleted, or dropped by the
+ * version limit, at least 30 days ago. Pure.
+ */
 public final class PruneDecider {
 
   /**

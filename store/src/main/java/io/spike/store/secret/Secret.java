@@ -12,7 +12,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a secret's stream: its current state. Immutable. Times are nanoseconds since 1970-01-01T00:00:00Z.
+ * The stored current state of a secret: its versions and the log entries that hold their encrypted values. Its stream
+ * is the log entries about it. Immutable. Times are nanoseconds since 1970-01-01T00:00:00Z.
  *
  * <p>Version numbers follow the rules of SPIKE's state layer, except that a number is never reused.
  *
@@ -185,7 +186,7 @@ public record Secret(long generation, long current, long oldest, long highest, i
     return versions.stream().filter(Version::live).mapToLong(Version::number).min().orElse(0);
   }
 
-  /** The stored head, as docs/verify.md lays it out. */
+  /** The stored form, as specified in docs/verify.md. */
   public byte[] encode() {
     ByteBuffer out = ByteBuffer.allocate(2 + 8 * 4 + 4 + 8 * 4 + 4 + VERSION * versions.size());
     out.putShort((short) FORMAT).putLong(generation).putLong(current).putLong(oldest)

@@ -11,7 +11,10 @@ import io.spike.store.proposal.LogView;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Secret commands. */
+/**
+ * Commands that write, soft-delete, undelete, destroy or import versions of a secret. The path and value travel
+ * separately, encrypted.
+ */
 public sealed interface SecretCommand extends Command {
 
   /** The most versions that a secret keeps. */

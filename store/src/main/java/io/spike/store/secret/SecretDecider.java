@@ -14,7 +14,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns secret commands into events. Pure. */
+/**
+ * Accepts or rejects secret commands when they are applied: checks expected versions, assigns version numbers and
+ * builds the resulting events. Pure.
+ */
 public final class SecretDecider {
 
   private SecretDecider() {}

@@ -3,7 +3,7 @@ package io.spike.store.secret;
 import io.spike.store.entry.Entry;
 import java.util.Optional;
 
-/** Lets a decider look up the entries of one secret that a command names. */
+/** Looks up the log entries of one secret, to validate a command that refers to them by sequence. */
 public interface SecretEntries {
 
   /** The entry at a sequence; empty if there is none or it belongs to another stream. */

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Secret events. */
+/**
+ * The changes to a secret's versions that the log records. A version is dropped when a write exceeds the secret's limit
+ * on versions.
+ */
 public sealed interface SecretEvent extends Event {
 
   /** A secret has a new version, whose number is in the header. */

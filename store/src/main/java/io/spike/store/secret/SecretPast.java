@@ -15,7 +15,8 @@ import java.util.TreeSet;
 import java.util.function.LongFunction;
 
 /**
- * A secret as of an earlier sequence, computed by undoing the later entries of its stream from the current head.
+ * A secret as it was at an earlier log entry, computed by undoing its later entries, starting from its current state
+ * (the head).
  *
  * <p>Walks back over the entries after that sequence, then only as far as a query needs, since whatever no later entry
  * touched is unchanged. Reads no values. Not thread-safe; times are nanoseconds since 1970.

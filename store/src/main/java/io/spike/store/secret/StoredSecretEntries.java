@@ -7,7 +7,7 @@ import io.spike.store.entry.Subject;
 import io.spike.store.proposal.LogView;
 import java.util.Optional;
 
-/** The entries of the secret that a command is about. */
+/** Reads log entries for a command, limited to those of the secret that the command targets. */
 record StoredSecretEntries(LogView log) implements SecretEntries {
 
   @Override

@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 
-/** Finds the entries that wrote a secret's versions, including dropped ones. Stateless. */
+/**
+ * Finds the log entries that wrote a secret's versions, including old versions that were dropped by its version limit.
+ * Stateless.
+ */
 public final class VersionEntries {
 
   private static final int BETWEEN_YIELDS = 256;

@@ -8,7 +8,10 @@ import io.spike.store.proposal.Refusal;
 import java.util.Arrays;
 import java.util.List;
 
-/** Decides the steps that remove an erased tenant's keys and payloads. Pure; needs no key. */
+/**
+ * Accepts or rejects the steps that remove an erased tenant's keys and encrypted data, when they are applied. Pure;
+ * needs no key.
+ */
 public final class ErasureDecider {
 
   /** Maximum entries that one step may span, including other tenants'. */

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Decides whether a tenant may switch to or from a tenant-held key. Pure, and needs no key: a wrapped key's length
- * shows what wraps it.
+ * Accepts or rejects a tenant's switch to or from a tenant-held key, which the tenant keeps itself and which wraps its
+ * keys in addition to the root key. Pure, and needs no key: a wrapped key's length shows what wraps it.
  */
 final class HoldersDecider {
 

@@ -7,7 +7,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The head of a tenant's record. Immutable.
+ * The stored current state of a tenant: its key epochs, settings and erasure progress. A sequence identifies a log
+ * entry. Immutable.
  *
  * @param number 0 is the system tenant; never reused
  * @param created log time of its creation

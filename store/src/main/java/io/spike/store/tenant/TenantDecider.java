@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides tenant creation and cipher key imports; {@link TenantKeyDecider} decides the rest. Pure, and needs no key: a
- * wrapped key's owner is not encrypted.
+ * Accepts or rejects tenant commands when they are applied; key rotations go to {@link TenantKeyDecider}. Pure, and
+ * needs no key: a wrapped key's owner is not encrypted.
  */
 public final class TenantDecider {
 

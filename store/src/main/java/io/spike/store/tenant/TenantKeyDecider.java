@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Decides the steps of a tenant key rotation. Pure, and needs no key: each payload has its key epoch as an unencrypted
- * prefix.
+ * Accepts or rejects the steps of a tenant key rotation (new key, re-encryption, removal of the old key) when they are
+ * applied. Pure, and needs no key: each payload has its key epoch as an unencrypted prefix.
  *
  * <p>Payloads of older epochs are all in entries before the one that introduced the current key, since no other epoch
  * is accepted after it. They are re-encrypted in entry order, and none may be skipped.
