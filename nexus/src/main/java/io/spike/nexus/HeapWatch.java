@@ -24,7 +24,7 @@ final class HeapWatch {
 
   private HeapWatch() {}
 
-  /** Calls {@code warning} at most every ten minutes while the heap is nearly full, until the process ends. */
+  /** Calls {@code onWarning} at most every ten minutes while the heap is nearly full, until the process ends. */
   static void start(Consumer<String> warning) {
     start(NEARLY_FULL, warning);
   }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** {@code spike nexus}: runs a Nexus node as its own process. */
+/** The entry point of {@code spike nexus}, which runs one secret store server (a Nexus node) as its own process. */
 public final class NexusMain extends ServerProcess<NexusConfig> {
 
   private NexusMain() {

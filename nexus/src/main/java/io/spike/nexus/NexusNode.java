@@ -97,8 +97,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One Nexus node, from its data directory to its HTTP port. Starts the store, Raft, HTTP, and the unseal and Keeper
- * loops in that order, and closes them in reverse. Thread-safe.
+ * One secret store server: creates and connects all its components. Starts the store, Raft, unsealing, the periodic
+ * tasks and HTTP in that order, and closes them in reverse. Thread-safe.
  */
 public final class NexusNode implements AutoCloseable {
 

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node, and starts it again in the same process whenever it gives way to a node that has data. Exiting would do under systemd
- * or Kubernetes, but would look like a crash and need a supervisor.
+ * Runs a node, and restarts it in the same process when it has no data and must rejoin nodes that have. Exiting would
+ * do under systemd or Kubernetes, but would look like a crash and need a supervisor.
  */
 final class RestartingNode implements AutoCloseable {
 

@@ -7,7 +7,7 @@ import io.spike.store.log.Replica;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A node's store files, as Raft sees them for repair. */
+/** Lets the Raft layer open and verify a node's store directory, so that it can repair a damaged store. */
 record StoreFiles(Path directory) implements ReplicaFiles<EventStore> {
 
   @Override

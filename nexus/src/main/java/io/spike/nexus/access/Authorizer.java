@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes all authorization decisions, for every route of every API. {@link Operation} declares the required permissions.
- * Immutable.
+ * A scope is the path prefix to which an administrator or auditor is limited; a view is a snapshot of the applied log
+ * state. Immutable.
  *
  * <p>The credential's tenant restriction and the caller's scope are checked first, and no policy widens them; then
  * built-in roles, then policies. The default is deny. A decision uses the permissions of the given view or a newer one, never an older one, so a caller that binds

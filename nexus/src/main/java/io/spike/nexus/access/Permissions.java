@@ -7,7 +7,10 @@ import io.spike.store.tenant.Tenant;
 import io.spike.store.tenant.TenantPath;
 import java.util.Optional;
 
-/** The permissions of one request, checked on every view that it reads from or writes on. Immutable. */
+/**
+ * Checks one request's permissions. A view is a snapshot of the applied log state; the check is repeated on every view
+ * that the request reads from or writes on. Immutable.
+ */
 public final class Permissions {
 
   private final Authorizer authorizer;
@@ -79,7 +82,7 @@ public final class Permissions {
             : Optional.empty();
   }
 
-  /** Like {@code allow}, but ignores the tenant's state; decides whether that state may be revealed to the caller. */
+  /** Like {@code allows}, but ignores the tenant's state; decides whether that state may be revealed to the caller. */
   public boolean wouldAllow(Operation other, String resource, LogState state) {
     return !(authorizer.authorize(new Access(access.principal(), other, resource),
         state) instanceof AuthorizationDecision.Denied);

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authenticated caller. Derived once per request from only its credential and the trust roots, so nothing else in
- * a request can select another tenant. Immutable.
+ * The authenticated caller. Derived once per request from only its credential and the trust roots, so nothing else in a
+ * request can select another tenant. A pilot is the administrator of a tenant, or of a folder in one. Immutable.
  */
 public final class Principal {
 

@@ -3,7 +3,7 @@ package io.spike.nexus.access;
 import io.spike.store.tenant.TenantPath;
 
 /**
- * What a scoped pilot administers or a scoped auditor sees: all secrets under one path prefix, matched by whole
+ * The path prefix to which a tenant administrator (a "pilot") or a tenant auditor is limited, matched by whole
  * segments. A scope within a tenant never allows more than the tenant's scope.
  *
  * @param path such as {@code tenants/acme} or {@code tenants/acme/team-a}; empty, covering nothing, if the ID names no
@@ -17,7 +17,7 @@ public record Scope(String path, boolean auditor) {
   private static final String AUDITOR = "role/auditor";
   private static final String ROLE = "/role/";
 
-  /** Parses {@code rest}, the part of an ID's path after {@link io.spike.identity.Roles#SCOPES}. */
+  /** Parses {@code idPathSuffix}, the part of an ID's path after {@link io.spike.identity.Roles#SCOPES}. */
   static Scope of(String rest) {
     int role = (rest + "/").indexOf(ROLE);
     if (rest.isEmpty()) {

@@ -2,7 +2,7 @@ package io.spike.nexus.access;
 
 import io.spike.store.tenant.Tenant;
 
-/** Thrown when an access would be allowed but the tenant is not serving. Has no stack trace. */
+/** Thrown when an access would be allowed, but the tenant is suspended, sealed or erased. Has no stack trace. */
 public final class TenantClosedException extends Exception {
 
   private static final long serialVersionUID = 1L;

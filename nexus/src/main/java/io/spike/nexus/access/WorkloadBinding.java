@@ -5,8 +5,9 @@ import io.spike.api.SecretType;
 import io.spike.identity.Role;
 
 /**
- * Restricts a workload secret to its SPIFFE ID. This only narrows what roles and policies allow: it grants nothing, so writing a secret
- * cannot give anyone access to it.
+ * Enforces that a secret of type {@code WORKLOAD} is read only by the SPIFFE ID that it names, or by an administrator.
+ * This only narrows what roles and policies allow: it grants nothing, so writing a secret cannot give anyone access to
+ * it.
  */
 public final class WorkloadBinding {
 

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On an unsealed leader, signs and records the log's tree head, at most once a second and only if the log has grown.
- * Runs from construction to {@link #close()}.
+ * Signs the event log's Merkle tree head and commits it as a checkpoint. Runs on an unsealed leader, at most once a
+ * second and only if the log has grown, from construction to {@link #close()}.
  */
 public final class CheckpointTask implements AutoCloseable {
 

@@ -9,7 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One denial, several identical ones, or an {@linkplain #overflow overflow record} that only counts.
+ * An audit record of denied requests: one denial, several identical ones, or an {@linkplain #overflow overflow record},
+ * which keeps only a count because there were too many distinct denials.
  *
  * @param request a unique ID that makes recording idempotent, followed by the ID of the denied request
  * @param caller the caller, with the reason
@@ -67,7 +68,7 @@ record Denial(String request, Caller caller, String operation, String resource, 
     return root.lookingAt() ? root.group() : "";
   }
 
-  /** The same count and times without operation, path and request ID; {@code root} is a {@link #tenantRoot}. */
+  /** The same count and times without operation, path and request ID; {@code tenantPrefix} is a {@link #tenantRoot}. */
   Denial overflow(Caller actor, String root) {
     return new Denial(isOverflow() ? request : newRequest() + " ", actor, OVERFLOW, root, count, first, last);
   }

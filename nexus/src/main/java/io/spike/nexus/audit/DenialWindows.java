@@ -63,7 +63,7 @@ final class DenialWindows {
     }
   }
 
-  /** {@code self} stands for callers beyond {@link #MAX_CALLERS}. */
+  /** {@code nodeSpiffeId} stands for callers beyond {@link #MAX_CALLERS}. */
   DenialWindows(String self) {
     this.others = new Caller(self, Overflows.ANY_CALLER, "");
   }

@@ -70,7 +70,7 @@ final class PendingDenials {
   }
 
   /**
-   * Records the denials of earlier runs. Once {@code recorded} returns false, that one and the rest are kept for next
+   * Records the denials of earlier runs. Once {@code tryRecord} returns false, that one and the rest are kept for next
    * time. The store must be unsealed.
    */
   void recordLeftovers(Predicate<Denial> recorded) throws IOException {

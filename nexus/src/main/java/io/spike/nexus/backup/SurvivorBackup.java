@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Makes a backup from the files of a surviving node. It has no keys, so the backup is unsigned. Stateless. */
+/**
+ * Makes a backup offline from the data directory of a node that survived the loss of quorum. It has no keys, so the
+ * backup is unsigned. Stateless.
+ */
 public final class SurvivorBackup {
 
   private SurvivorBackup() {}

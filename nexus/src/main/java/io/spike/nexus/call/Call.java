@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The context of one request in a service, independent of the API. Only the code that authorizes the caller creates
- * one, so no service acts for an unauthorized caller. Not thread-safe.
+ * One authorized request as services see it, independent of the HTTP API: caller, permissions, request ID and deadline.
+ * Only the code that authorizes the caller creates one, so no service acts for an unauthorized caller. Not thread-safe.
  */
 public final class Call {
 

@@ -53,7 +53,7 @@ public final class Failure extends Exception {
         OptionalLong.of(currentVersion), Optional.empty(), List.of());
   }
 
-  /** There is no such secret, but one at {@code neighbour}, which the caller may see. */
+  /** There is no such secret, but one at {@code similarPath}, which the caller may see. */
   public static Failure noSecretBut(Optional<String> neighbour) {
     return new Failure(ErrorCode.API_NOT_FOUND, null, "there is no such secret", OptionalLong.empty(), neighbour,
         List.of());

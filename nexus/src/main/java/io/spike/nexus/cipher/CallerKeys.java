@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Gives authorized callers the cipher keys of the tenant in their ID. Authorized like a read, on a view that includes
- * every acknowledged revocation. Thread-safe.
+ * Runs an encryption or decryption with the keys of the caller's tenant. The caller is authorized as for a read, on a
+ * state that includes every acknowledged revocation. Thread-safe.
  */
 final class CallerKeys {
 

@@ -12,7 +12,9 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.log.LogPosition;
 import io.spike.store.tenant.TenantMutation;
 
-/** Imports a Go deployment's key, so that a tenant's cipher can decrypt that deployment's ciphertexts. Thread-safe. */
+/**
+ * Imports a key of the original Go SPIKE, so that a tenant can still decrypt the ciphertexts made there. Thread-safe.
+ */
 public final class CipherKeyImport {
 
   private static final int SYSTEM = 0;

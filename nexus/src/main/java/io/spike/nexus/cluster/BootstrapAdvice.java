@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What to tell the operator of nodes that have no data. They look the same before the first bootstrap as after losing their disks, so
- * bootstrap is advised only when every node and Keeper has confirmed that it is empty.
+ * What to tell the operator of nodes that have no data. They look the same before the first bootstrap as after losing
+ * their disks, so bootstrap is advised only when every node and Keeper has confirmed that it is empty. Keepers are the
+ * servers that each hold one Shamir shard of the root key.
  */
 public final class BootstrapAdvice {
 

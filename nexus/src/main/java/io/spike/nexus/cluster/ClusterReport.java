@@ -31,7 +31,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Queries all nodes and Keepers for their current status. Works without a leader and while sealed. */
+/**
+ * Collects the current status of all nodes and Keepers (the servers that each hold one shard of the root key). Works
+ * without a leader and while sealed.
+ */
 public final class ClusterReport {
 
   private static final Duration PEER_TIMEOUT = Duration.ofMillis(1500);

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On an unsealed leader, raises the log's feature level once every member reports support for the next one. An
- * unreachable member blocks the upgrade. Runs from construction to {@link #close()}.
+ * Raises the cluster's feature level, which like Kafka's metadata version enables new log formats, once every member
+ * supports the next one. An unreachable member blocks the upgrade. Runs on an unsealed leader, from construction to
+ * {@link #close()}.
  */
 public final class FeatureLevelTask implements AutoCloseable {
 

@@ -12,15 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The status that a node reports to its peers. Immutable. Append new fields at the end: readers ignore what they do not
- * know.
+ * The status that a node sends to the other Raft members, for status reports and for choosing a leader. Immutable.
+ * Append new fields at the end of the encoding: readers ignore what they do not know.
  *
- * @param address the client address
- * @param reason why it is not serving; empty if it is
- * @param keepers the state of each Keeper's shard, index 1 first; empty if it does not check them
+ * @param address the URL at which clients reach it
+ * @param reason why it is not serving, and any warnings; empty if there are none
+ * @param keepers the state of each Keeper (a server that holds one root key shard), in shard order; empty if this
+ *     node does not check them
  * @param holdsKey whether it holds the root key, though it may not serve yet
- * @param featureLevel the highest supported feature level; 0 if not reported
- * @param zone its zone; empty if not reported
+ * @param featureLevel the highest version of the log format that it supports; 0 if not reported
+ * @param zone its availability zone; empty if not reported
  * @param free usable disk space in bytes; -1 if not reported
  * @param secondsUntilFull its forecast for that disk; -1 if it has none
  */
@@ -41,7 +42,8 @@ public record NodeStatus(SealState seal, String address, String version, String 
   }
 
   /**
-   * How well it would lead, as {@link io.spike.raft.model.TransferCandidates} have it.
+   * Ranks this node as the target of a leadership transfer; higher is better. 0 if it is not unsealed, 1 if it has
+   * problems, 2 if it is healthy but outside the preferred zone, and otherwise 3.
    *
    * @param leading the preferred leader zone; empty for none
    */

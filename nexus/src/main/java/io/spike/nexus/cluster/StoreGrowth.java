@@ -43,7 +43,7 @@ record StoreGrowth(long bytes, long daily) {
   }
 
   /**
-   * The growth if {@code recent} of the {@code entries} were written recently.
+   * The growth if {@code recentEntries} of the {@code entries} were written recently.
    *
    * @param nanos the length of that period
    */

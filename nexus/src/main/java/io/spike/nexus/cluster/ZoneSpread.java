@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks whether the cluster can survive the loss of one zone. A member without a zone counts as its own zone.
- * Stateless.
+ * Checks whether the cluster keeps its quorum, and enough Keepers (holders of root key shards) to unseal, if one
+ * availability zone fails. A member without a zone counts as its own zone. Stateless.
  */
 final class ZoneSpread {
 

@@ -27,9 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects divergence between replicas. The leader, sealed or not, proposes comparison points in the log. Every node
- * asks its peers for their findings at those points, and fences itself if a majority of all members disagrees with it.
- * Rows are scrubbed at a limited rate on a separate thread. Runs from construction to {@link #close()}.
+ * Detects divergence between replicas. The leader, sealed or not, proposes comparison points: log entries at which
+ * every node hashes its state. Each node collects its peers' hashes, and fences itself if a majority of all members
+ * disagrees with it. Stored rows are hashed ("scrubbed") range by range, at a limited rate on a separate thread. Runs
+ * from construction to {@link #close()}.
  */
 public final class ComparisonTask implements AutoCloseable {
 

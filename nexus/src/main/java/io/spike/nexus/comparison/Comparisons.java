@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks recent comparison points, each node's findings at them, and the verdicts. Kept only in memory: a restarted
- * node joins at the next point. Thread-safe; nothing here blocks.
+ * Compares the hashes that the replicas computed at recent comparison points (log entries at which every node hashes
+ * its state), and decides which node has diverged. Kept only in memory: a restarted node joins at the next point.
+ * Thread-safe; nothing here blocks.
  */
 public final class Comparisons {
 

@@ -3,7 +3,7 @@ package io.spike.nexus.comparison;
 import java.util.Optional;
 
 /**
- * One node's finding at one comparison point.
+ * The hashes that one node computed at one log position, for comparison with the other replicas.
  *
  * @param index the Raft index after which it was taken
  * @param rows the vote on stored rows; empty while reading, {@link Vote.Abstains} if no range was requested

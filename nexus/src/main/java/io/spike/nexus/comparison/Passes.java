@@ -4,8 +4,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks scrub passes, and in which of them the nodes agreed on every row. Range boundaries differ between passes.
- * Positions are Raft indexes. Not thread-safe: its owner guards it.
+ * Tracks scrub passes, in which the replicas hash and compare all stored rows range by range, and in which of them they
+ * agreed on every row. Range boundaries differ between passes. Positions are Raft indexes. Not thread-safe: its owner
+ * guards it.
  */
 final class Passes {
 

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** This node's view of one comparison point. Not thread-safe: its owner guards it. */
+/**
+ * This node's hashes ("votes") at one comparison point: a log entry at which all replicas hash their in-memory state
+ * and, optionally, a range of stored rows. Not thread-safe: its owner guards it.
+ */
 final class Point {
 
   private final LogState state;

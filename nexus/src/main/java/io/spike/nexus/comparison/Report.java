@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The findings that nodes exchange, used as both request and response.
+ * The message in which replicas exchange their state hashes to detect divergence, used as both request and response.
  *
  * @param node the sender's configured name
  * @param incarnation a number unique to this start of the sender's process

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * This node's progress on the latest scrub range.
+ * This node's progress in hashing ("scrubbing") the latest range of stored rows for comparison with the other replicas.
  *
  * @param range the range given in the log
  * @param vote empty while reading

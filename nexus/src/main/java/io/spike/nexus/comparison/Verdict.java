@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The outcome of the votes on one item, as a pure function of them. Only a majority of all members decides. */
+/** The outcome of comparing the replicas' hashes ("votes") of the same data. Only a majority of all members decides. */
 sealed interface Verdict {
 
   /** A majority of all members agrees, and this node does not contradict it; the {@code dissenters} nodes do. */
   record Agreed(Set<String> dissenters) implements Verdict {}
 
-  /** A majority of {@code size} members agrees, and this node's data differs or is unreadable. */
+  /** A majority of {@code majoritySize} members agrees, and this node's data differs or is unreadable. */
   record Minority(int size) implements Verdict {}
 
   /**

@@ -2,7 +2,7 @@ package io.spike.nexus.comparison;
 
 import java.util.HexFormat;
 
-/** One node's vote on one compared item. Immutable. */
+/** What one replica reports about data that all replicas compare: its hash, or why there is none. Immutable. */
 sealed interface Vote {
 
   /** The node's data has this hash, in lower-case hex. */

@@ -26,7 +26,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's configuration. Immutable.
+ * The configuration of one secret store server (a Nexus node). Keepers are the servers that each hold one Shamir shard
+ * of the root key. Immutable.
  *
  * @param dataDirectory absolute; holds {@code store} and {@code raft}
  * @param keepers HTTPS URLs, shard index 1 first

@@ -4,7 +4,10 @@ import io.spike.api.config.Sources;
 import io.spike.server.ServerSetting;
 import java.util.List;
 
-/** The node's settings, in addition to those that all servers have. */
+/**
+ * The environment variables and flags of a node, in addition to those that all servers have. Keepers are the servers
+ * that each hold one Shamir shard of the root key.
+ */
 final class Setting {
 
   /** The HTTP listen address, in Go's format. */

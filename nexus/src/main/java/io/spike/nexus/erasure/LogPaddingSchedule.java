@@ -8,8 +8,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Decides when the leader pads the Raft log so that nodes can purge removed values. Backs off for a node that earlier
- * padding may have helped, but not for one that was unreachable then. Not thread-safe.
+ * Decides when the leader pads the Raft log: appends filler, so that nodes can purge the segment that holds destroyed
+ * secret values. Backs off for a node that earlier padding may have helped, but not for one that was unreachable then.
+ * Not thread-safe.
  */
 final class LogPaddingSchedule {
 

@@ -3,8 +3,8 @@ package io.spike.nexus.erasure;
 import java.time.Duration;
 
 /**
- * The pause in pruning after the process starts or log time jumps. Must track log time on followers too, because a node
- * may become leader right after a jump. Not thread-safe.
+ * Delays the irreversible pruning of old data after the process starts or the log's clock jumps forward. Must track log
+ * time on followers too, because a node may become leader right after a jump. Not thread-safe.
  */
 final class QuietTime {
 
@@ -12,7 +12,7 @@ final class QuietTime {
   private long until;
   private long seen;
 
-  /** Starts with a pause of this length; {@code now} is a {@link System#nanoTime} value. */
+  /** Starts with a pause of this length; {@code nowNanos} is a {@link System#nanoTime} value. */
   QuietTime(Duration length, long now) {
     this.length = length.toNanos();
     this.until = now + this.length;

@@ -23,7 +23,7 @@ import io.spike.store.index.AuditIndex;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The event log, proofs, audit queries and reports. */
+/** Creates the services and HTTP routes for the event log, proofs, audit queries and reports. */
 public final class AuditFeature {
 
   final AuditTrail trail;

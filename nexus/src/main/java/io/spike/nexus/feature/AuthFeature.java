@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Authentication: tokens, trusted issuers and logins. */
+/** Creates the services and HTTP routes for authentication: tokens, trusted JWT issuers and logins. */
 public final class AuthFeature {
 
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(30);

@@ -8,7 +8,7 @@ import io.spike.nexus.seal.TenantRotations;
 import java.io.IOException;
 import java.util.List;
 
-/** Encryption as a service. */
+/** Creates the services and HTTP routes for encryption as a service, which is like Vault's transit engine. */
 public final class CipherFeature {
 
   private CipherFeature() {}

@@ -20,7 +20,7 @@ import io.spike.store.EventStore;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The root key and tenant keys: bootstrap, sealing, recovery and rotation. */
+/** Creates the services and HTTP routes for the root key and tenant keys: bootstrap, sealing, recovery and rotation. */
 public final class KeyFeature {
 
   private KeyFeature() {}

@@ -10,7 +10,7 @@ import io.spike.nexus.secret.Bindings;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Policies, and explaining and linting them. */
+/** Creates the services and HTTP routes for managing, explaining and linting access policies. */
 public final class PolicyFeature {
 
   final Policies policies;

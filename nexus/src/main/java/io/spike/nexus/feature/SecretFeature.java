@@ -17,7 +17,7 @@ import io.spike.nexus.watch.Watches;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Secrets, their import from another deployment, and watches. */
+/** Creates the services and HTTP routes for secrets, their import from another deployment, and watches. */
 public final class SecretFeature {
 
   final MetadataReader metadata;

@@ -21,7 +21,10 @@ import io.spike.store.EventStore;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tenant lifecycle, grants, scope limits, and restoring, exporting and importing tenants. */
+/**
+ * Creates the services and HTTP routes for tenants: lifecycle, break-glass grants, folder quotas, restore, export and
+ * import.
+ */
 public final class TenantFeature {
 
   final TenantLifecycle lifecycle;

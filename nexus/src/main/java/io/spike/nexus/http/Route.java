@@ -41,7 +41,7 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
         null, false, resource, true, null);
   }
 
-  /** Returns a copy that is authorized on, and audited with, the resource that {@code what} selects. */
+  /** Returns a copy that is authorized on, and audited with, the resource that {@code resourceOf} selects. */
   public Route<Q> on(Function<Q, String> what) {
     return new Route<>(operation, source, what, what, validator, handler, failed, always, authorizedFirst, streamed,
         credential);
@@ -68,7 +68,7 @@ public record Route<Q>(Operation operation, Source<Q> source, Function<Q, String
         streamed, credential);
   }
 
-  /** Returns a copy that authorizes {@code what} before reading the body. */
+  /** Returns a copy that authorizes {@code fixedResource} before reading the body. */
   public Route<Q> authorizedFirstBy(String what) {
     return new Route<>(operation, source, resource, subject, validator, handler, failed, always, what, streamed,
         credential);

@@ -52,7 +52,7 @@ public final class StreamingBody extends BulkInputStream {
 
   /**
    * Limits the rest of the body to {@code bytes}. A read beyond that fails, and the caller gets a 400 with {@code
-   * sentence}.
+   * message}.
    */
   public void atMost(long bytes, String message) {
     left = bytes;

@@ -89,7 +89,7 @@ public final class AuditTrail {
     return runAsOf(call, query);
   }
 
-  /** Like {@code ask}, for queries that take their time-dependent part from the view. */
+  /** Like {@code run}, for queries that take their time-dependent part from the view. */
   <T> Result<T> runAsOf(Call call, Query<T> query) throws Exception {
     return reader.read(call, view -> {
       long newest = view.state().sequence();

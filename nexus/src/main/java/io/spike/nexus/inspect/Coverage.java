@@ -28,7 +28,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Determines the gaps in an audit query's result. Thread-safe. */
+/**
+ * Finds the reasons why an audit query's result may be incomplete ("gaps"): sealed or erased tenants, expired or lost
+ * records, and denials that were only counted. Thread-safe.
+ */
 final class Coverage {
 
   private static final int SYSTEM = 0;

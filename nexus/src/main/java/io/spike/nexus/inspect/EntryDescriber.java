@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Describes entries in readable form from an unsealed store, without decrypting values. Thread-safe. */
+/**
+ * Converts event log entries to their readable API form. Decrypts paths and actors if the keys are available, but never
+ * secret values. Thread-safe.
+ */
 final class EntryDescriber {
 
   private static final Logger LOG = LoggerFactory.getLogger(EntryDescriber.class);

@@ -19,9 +19,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Determines whether a secret still serves values from versions that someone knows. It compares the values, so it does
- * not matter how they got into another version or under which key. Keeps only salted digests, for one query. Not
- * thread-safe.
+ * Determines whether a leaked version's values are still in use, that is, whether a live version of the secret has any
+ * of them. It compares the values, so it does not matter how they got into another version or under which key. Keeps
+ * only salted digests, for one query. Not thread-safe.
  */
 final class Exposure {
 

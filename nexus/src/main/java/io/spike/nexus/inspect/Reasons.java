@@ -31,8 +31,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains denials to callers who may run audit queries. A caller confined to a tenant sees only that tenant's
- * policies. Thread-safe.
+ * Explains why a recorded request was denied: which policies nearly matched, and which one was revoked. A caller
+ * confined to a tenant sees only that tenant's policies. Thread-safe.
  */
 public final class Reasons {
 

@@ -175,7 +175,7 @@ public final class SecretUses {
           : Objects.requireNonNull(versions.get(use.newest().access().version())))).toList();
     }
 
-    /** The worst state among all versions that an actor exported from the tenant at {@code root}. */
+    /** The worst state among all versions that an actor exported from the tenant at {@code pathPrefix}. */
     private State worstExported(String root, String actor) {
       Set<State> states = EnumSet.of(State.GONE);
       store.secrets().anyPath(root, path -> {

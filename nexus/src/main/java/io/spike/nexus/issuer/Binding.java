@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An issuer's role with its parsed template. It decides which identities the role may yield. Immutable. */
+/**
+ * A login role of a trusted JWT issuer, which maps a JWT's claims to a SPIFFE ID through a template. Ensures that
+ * claims cannot add privileges. Immutable.
+ */
 final class Binding {
 
   private final IssuerRole role;

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A few requests to an issuer, under one deadline. Follows no redirects, and its errors never quote a response. */
+/**
+ * An HTTP client for a few requests to an OIDC issuer, under one deadline. Follows no redirects, and its errors never
+ * quote a response.
+ */
 final class IssuerClient implements AutoCloseable {
 
   /** For all requests together, so that a login still has time to respond. */

@@ -3,7 +3,7 @@ package io.spike.nexus.issuer;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The names of issuers and roles. */
+/** Validates the names of trusted JWT issuers and of their roles. */
 public final class IssuerNames {
 
   static final String RULE = "1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";

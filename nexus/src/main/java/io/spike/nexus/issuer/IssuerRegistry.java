@@ -22,7 +22,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Looks up issuers in this node's current state, and caches their parsed definitions and keys. Thread-safe. */
+/**
+ * Looks up trusted JWT issuers in this node's current state, and caches their parsed definitions and signing keys.
+ * Thread-safe.
+ */
 public final class IssuerRegistry {
 
   private static final int SYSTEM = 0;

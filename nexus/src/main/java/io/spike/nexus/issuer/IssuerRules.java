@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates issuer definitions, and decides which changes need a superuser.
+ * Validates definitions of trusted JWT issuers, and decides which changes need a superuser instead of the tenant's
+ * administrator (its "pilot").
  *
  * @param maxTtl the longest TTL that this node gives a token
  * @param maxRenewal the longest that this node lets a token be renewed, unless it is periodic

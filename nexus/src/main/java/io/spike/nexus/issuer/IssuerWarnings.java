@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Finds the risks in a valid issuer, and the restrictions that apply to it. */
+/** Builds warnings about a valid JWT issuer definition: risky role settings, and restrictions on interactive login. */
 final class IssuerWarnings {
 
   private IssuerWarnings() {}

@@ -40,7 +40,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes, reads, lists and deletes trusted issuers. Thread-safe. */
+/** Writes, reads, lists and deletes the external JWT issuers that are trusted for login. Thread-safe. */
 public final class Issuers {
 
   private final EventStore store;

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An issuer from which anyone can get a JWT for any audience.
+ * A shared JWT issuer such as GitHub Actions, from which anyone can get a JWT for any audience. Its roles must bind a
+ * claim that excludes the provider's other customers.
  *
  * @param ownerPrefix how a bound value with a wildcard must start to still name one owner
  * @param ownerClaims claims that identify an organization, project or account; the first is suggested in errors

@@ -9,8 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the records for one entry, in number order. When identical records are aggregated, the eleventh counts all
- * later ones, which are left empty so that every number keeps its place. Not thread-safe.
+ * Collects the audit records for one log entry, in the order of their record numbers. When identical records are
+ * aggregated, the eleventh counts all later ones, which are left empty so that every number keeps its position. Not
+ * thread-safe.
  */
 final class Frame {
 

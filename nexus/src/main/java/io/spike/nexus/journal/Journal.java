@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds records on this node's disk until they are in the log. An appended record survives a process crash immediately,
- * and a machine crash after 50 ms; appends do not wait for fsync. Thread-safe.
+ * A local write-ahead buffer that holds audit records until they are committed to the replicated log. An appended
+ * record survives a process crash immediately, and a machine crash after 50 ms; appends do not wait for fsync. Records
+ * are numbered per tenant and run, which is one start of the process. Thread-safe.
  *
  * <p>When the journal is full, records are rejected, never dropped. It has its own size limit, so that a long partition
  * cannot use up the space that the replica needs.

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves a node's access records into the log before the node is removed, because it cannot submit them afterwards.
- * Thread-safe.
+ * Commits a node's locally buffered audit records to the replicated log before the node is removed from the cluster,
+ * because it cannot submit them afterwards. Thread-safe.
  */
 public final class JournalDrain {
 

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Detects at startup that the journal may lack records. Record numbers cannot show this, because the lost records are
- * the last of their run. A finding stays on disk until it is reported.
+ * Uses marker files to detect at startup that the local audit journal may have lost records, after a machine crash or a
+ * replaced disk. Record numbers cannot show this, because the lost records are the last of their run. A marker stays on
+ * disk until the loss is reported.
  */
 public final class JournalMarkers implements AutoCloseable {
 

@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves records from the journal into the log: within a second of their arrival, when the node closes, and after a
- * crash as soon as the node is unsealed. The log tracks which records it has, so this task keeps no state and need not
- * know the outcome of an attempt. Runs from construction to {@link #close()}.
+ * Moves audit records from the local journal into the replicated log: within a second of their arrival, when the node
+ * closes, and after a crash as soon as the node is unsealed. The log tracks which records it has, so this task keeps no
+ * state and need not know the outcome of an attempt. Runs from construction to {@link #close()}.
  *
  * <p>A problem with one tenant's records does not block other tenants. If the log can never accept records, it notes
  * that they are missing.

@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The subject of a record which reports that a node's journal may have been lost, with records of any tenant.
+ * Identifies a node whose locally buffered audit records, of any tenant, may have been lost. Its text form is stored in
+ * the audit log to mark the gap.
  *
  * @param lastEntry the sequence of the newest entry with access records of that node; 0 for none
  */

@@ -1,7 +1,7 @@
 package io.spike.nexus.journal;
 
 /**
- * A record that is not yet in the log.
+ * An audit record in the local journal that is not yet committed to the replicated log.
  *
  * @param start identifies the process start that served the request
  * @param number its number within that start and tenant, from 1

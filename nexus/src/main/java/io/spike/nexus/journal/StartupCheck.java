@@ -6,7 +6,10 @@ import io.spike.store.EventStore;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Reports what {@link JournalMarkers} found in the audit log. */
+/**
+ * At startup, writes a gap record to the audit log if {@link JournalMarkers} shows that buffered audit records may have
+ * been lost.
+ */
 public record StartupCheck(JournalMarkers markers, EventStore store, Writer.CatchUp catchUp, String node)
     implements
       JournalTask.Preparation {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Selects the log entries that a caller may see: all, those of and about its tenant, or those about secrets in its
- * scope.
+ * Selects the log entries that a caller may see: all, those of and about its tenant, or those about secrets in the
+ * folder (scope) to which it is limited.
  */
 public final class OwnEntries {
 

@@ -23,7 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 
 /**
- * Encrypts mutations, submits them to the leader and waits for the outcome. Thread-safe.
+ * Encrypts mutations, submits them to the Raft leader as a proposal and waits for the outcome. A view is a snapshot of
+ * the applied log state. Thread-safe.
  *
  * <p>A proposal is bound to the permissions, key epochs and time at which it was encrypted. If apply finds any of them
  * stale, the mutations are authorized and encrypted again under the same request ID, until the deadline. That is safe

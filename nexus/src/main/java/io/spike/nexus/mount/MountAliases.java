@@ -21,7 +21,10 @@ import io.spike.store.proposal.Refusal;
 import io.spike.store.tenant.Tenant;
 import java.util.Optional;
 
-/** Creates, lists and deletes mount aliases. An empty tenant name means a scoped caller's own tenant. Thread-safe. */
+/**
+ * Creates, lists and deletes mount aliases: additional Vault mount paths, each of which maps to a folder of secrets. An
+ * empty tenant name means the own tenant of a caller who is limited to one. Thread-safe.
+ */
 public final class MountAliases {
 
   private final EventStore store;

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Resolves mount aliases for authenticated callers. Every method first catches this node up, so that it uses all
- * acknowledged changes. Resolving grants nothing: the request is then authorized on the real path. Thread-safe.
+ * acknowledged changes. Resolving grants nothing: the request is then authorized on the real path. An alias is an
+ * additional Vault mount path that maps to a folder of secrets. Thread-safe.
  */
 public final class MountResolver {
 

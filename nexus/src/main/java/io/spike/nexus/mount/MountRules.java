@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Validates mount aliases. */
+/** Validates mount aliases: additional Vault mount paths, each of which maps to a folder of secrets. */
 public final class MountRules {
 
   /** Vault's built-in mounts. A segment in front of one of them is always a namespace. */

@@ -6,7 +6,7 @@ import io.spike.store.tenant.Tenant;
 import java.util.Optional;
 
 /**
- * A tenant's aliases as this node has them.
+ * A tenant's mount aliases (Vault mount paths that map to folders) in this node's store.
  *
  * @param sequence the entry that holds them; 0 if the tenant never had any
  */

@@ -7,7 +7,7 @@ import io.spike.store.tenant.TenantSetting;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an export does not contain, and what to do about it. */
+/** Lists what a tenant's export to another cluster does not contain, each with advice for the operator. */
 final class ExportOmissions {
 
   static final Loss HELD_KEY = new Loss("tenant-held key",

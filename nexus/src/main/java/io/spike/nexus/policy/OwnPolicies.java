@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Determines which of a tenant's policies belong to a caller: those that match nothing outside its scope. A scope
- * within a tenant can therefore only narrow what the tenant's pilot has.
+ * Determines which of a tenant's policies the administrator of a folder (scope) may manage: those that match no path
+ * outside that folder. Such an administrator therefore never has more than the tenant's administrator.
  */
 final class OwnPolicies {
 

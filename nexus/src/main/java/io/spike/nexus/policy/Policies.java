@@ -26,8 +26,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes, reads, lists and deletes policies. A scoped pilot's policies belong to its tenant, and it sees only those,
- * filtered by {@link OwnPolicies}. All other policies belong to the system tenant. Thread-safe.
+ * Writes, reads, lists and deletes access policies. Those of a tenant's or folder's administrator (a "pilot") belong to
+ * its tenant, and it sees only those, filtered by {@link OwnPolicies}. All other policies belong to the system tenant.
+ * Thread-safe.
  */
 public final class Policies {
 

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /**
- * Serves inclusion and consistency proofs. The signed tree head and its key come from this node's local state, even
- * when sealed; a sealed node decrypts nothing in an entry. Thread-safe.
+ * Serves Merkle inclusion and consistency proofs for the event log. The signed tree head (checkpoint) and its key come
+ * from this node's local state, even when sealed; a sealed node decrypts nothing in an entry. Thread-safe.
  */
 public final class LogProofs {
 

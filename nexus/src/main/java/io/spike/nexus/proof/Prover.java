@@ -37,7 +37,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Builds inclusion and consistency proofs from the store. Thread-safe. */
+/**
+ * Builds Merkle inclusion and consistency proofs for the event log. A checkpoint is a signed tree head, and an entry's
+ * descriptor is its encrypted actor and path. Thread-safe.
+ */
 public final class Prover {
 
   /**

@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Initializes a cluster with a root key whose shards the Keepers hold and that the caller proves to know. Thread-safe;
- * any node may try, and the first proposal in the log wins.
+ * Initializes a cluster with the root key that the Bootstrap program generated and that the caller proves to know. The
+ * key is reconstructed from the Keepers, servers that each hold one Shamir shard. Thread-safe; any node may try, and
+ * the first proposal in the log wins.
  *
  * <p>Bootstrap's shards only deliver the key: the cluster then generates a new random share set.
  */

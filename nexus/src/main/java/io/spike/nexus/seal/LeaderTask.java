@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leader's key management: distributes shards to the Keepers after initialization, reconciles them from then on,
- * advances key rotations, and transfers leadership if this node is sealed and another is not. Runs from construction to
- * {@link #close()}.
+ * The leader's key management: distributes the root key's Shamir shards to the Keepers (servers that each hold one),
+ * repairs them from then on, advances key rotations, and transfers leadership if this node is sealed and another is
+ * not. Runs from construction to {@link #close()}.
  */
 public final class LeaderTask implements AutoCloseable {
 

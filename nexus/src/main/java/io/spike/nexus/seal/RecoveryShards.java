@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands out recovery shards and accepts them for a restore. Retrieval is logged before the shards are returned, and a
- * completed restore before the caller learns of it. Thread-safe.
+ * Exports the root key's Shamir shards to an operator, and accepts them back to restore the key. An export is logged
+ * before the shards are returned, and a completed restore before the caller learns of it. Thread-safe.
  */
 public final class RecoveryShards {
 

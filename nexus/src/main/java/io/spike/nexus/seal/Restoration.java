@@ -66,7 +66,7 @@ public final class Restoration implements AutoCloseable {
   /** A {@link System#nanoTime} value. */
   private long transferUntil = System.nanoTime();
 
-  /** Starts immediately; {@code holders} is still owned by the caller. */
+  /** Starts immediately; {@code tenantKeyShards} is still owned by the caller. */
   public Restoration(EventStore store, RaftNode raft, Reader reader, Writer writer, TenantKeyShards holders) {
     this.store = store;
     this.raft = raft;

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shares with all nodes how many recovery shards the leader of a term holds, so that the next leader can report that
- * they were lost. Holds only counts. Thread-safe.
+ * While operators submit Shamir shards to restore the root key, broadcasts how many the leader holds, so that the next
+ * leader can report that they were lost. Holds only counts. Thread-safe.
  */
 final class RestoreShardCount {
 

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rotates the root key, one log entry at a time. Any leader derives the next step from the log, so a leader change
- * loses nothing. Thread-safe.
+ * loses nothing. Keepers are the servers that each hold one Shamir shard of it. Thread-safe.
  *
  * <p>Steps: create a new root key and share set (*RootRotationStarted*), give all Keepers their new shard alongside the
  * old one (*ShardsDistributed*), rewrap all keys in batches (*KeysRewrapped*), and discard the old root key

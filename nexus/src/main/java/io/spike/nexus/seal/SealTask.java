@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A peer request about key material. The code that encodes one must wipe bytes that contain a secret. */
+/**
+ * A request between nodes that carries or concerns a key or a Shamir shard. The code that encodes one must wipe bytes
+ * that contain a secret.
+ */
 sealed interface SealTask {
 
   /**

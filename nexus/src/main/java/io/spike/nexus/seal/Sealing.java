@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Seals and unseals the whole cluster. A seal is a log entry that every node obeys when it applies it. Both operations
- * are idempotent. Thread-safe.
+ * are idempotent. Keepers are the servers that each hold one Shamir shard of the root key. Thread-safe.
  */
 public final class Sealing {
 

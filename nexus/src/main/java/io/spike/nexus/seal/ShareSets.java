@@ -10,7 +10,10 @@ import io.spike.store.crypto.SecretBytes;
 import io.spike.store.crypto.ShareCommitments;
 import java.util.List;
 
-/** The share sets in the applied state: their commitments and, given the root key, their shards. */
+/**
+ * Looks up the root key's Shamir share sets, one per key epoch: the commitments (hashes) that verify shards and, given
+ * the root key, the shards. Keepers are the servers that each hold one shard.
+ */
 final class ShareSets {
 
   private ShareSets() {}

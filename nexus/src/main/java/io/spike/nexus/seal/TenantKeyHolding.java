@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Switches a tenant to a tenant-held key and back, and accepts that key's shards. The caller generates the key and
- * keeps the shards; this class verifies them and stores none. Thread-safe.
+ * Switches a tenant to a tenant-held key, whose Shamir shards only the tenant keeps, and back, and accepts that key's
+ * shards for unsealing. The caller generates the key; this class verifies the shards and stores none. Thread-safe.
  */
 public final class TenantKeyHolding {
 

@@ -33,10 +33,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages tenant-held keys, which exist only in the nodes' memory. The leader collects shards and, once a key is
- * reconstructed, writes the entry that unseals the tenant. A node that restarted or just joined fetches the key from a
- * peer. If no node has it, the leader seals the tenant so that all nodes respond alike. Thread-safe; processes one
- * shard at a time.
+ * Reconstructs and shares tenant-held keys, whose Shamir shards only the tenant keeps and which exist only in the
+ * nodes' memory. The leader collects shards and, once a key is reconstructed, writes the entry that unseals the tenant.
+ * A node that restarted or just joined fetches the key from a peer. If no node has it, the leader seals the tenant so
+ * that all nodes respond alike. Thread-safe; processes one shard at a time.
  */
 public final class TenantKeyShards implements AutoCloseable {
 

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the root key from the Keepers whenever the cluster has one and this node does not. It first applies
- * everything that the leader confirms, because the state identifies the valid key and shards, and says whether an
- * operator sealed the cluster, in which case it fetches nothing.
+ * Unseals this node automatically: whenever it lacks the cluster's root key, reconstructs it from the Keepers, servers
+ * that each hold one Shamir shard. It first catches up with the leader, because the state identifies the valid key and
+ * shards, and shows whether an operator sealed the cluster, in which case it fetches nothing.
  *
  * <p>Runs from construction to {@link #close()}. Backs off from 0.2 to 5 s on failure; {@link #reason()} gives the
  * cause.

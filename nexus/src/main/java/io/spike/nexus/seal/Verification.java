@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Proves to Bootstrap, ours or SPIKE's, that the cluster holds its root key; the first such call initializes the
- * cluster. Succeeds only with the applied root key and after all Keepers hold their shard; until then it returns 503,
- * which Bootstrap retries. Thread-safe.
+ * Proves to the Bootstrap program, which generated the root key, that the cluster holds that key; the first such call
+ * initializes the cluster. Succeeds only with the applied root key and after all Keepers (shard-holding servers) have
+ * their shard; until then it returns 503, which Bootstrap retries. Thread-safe.
  */
 public final class Verification {
 

@@ -6,7 +6,10 @@ import io.spike.store.EventStore;
 import io.spike.store.policy.Permission;
 import io.spike.store.tenant.TenantPath;
 
-/** Looks up the attributes that restrict access to a secret, for reports about who can read it. Thread-safe. */
+/**
+ * Looks up a secret's attributes, which may bind it to one workload's SPIFFE ID, for reports about who can read it.
+ * Thread-safe.
+ */
 public final class Bindings {
 
   private final EventStore store;

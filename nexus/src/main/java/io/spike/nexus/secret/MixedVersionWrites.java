@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Everything that secret writes need only in a cluster below {@link FeatureLevel#PRECONDITIONS}. There, commands carry their own
- * expectations, and the fingerprint covers the first mutation instead of the request. Proposals have the form that older nodes give them,
- * so that a retry is recognized by a node of any version.
+ * Keeps secret writes compatible with older nodes during a rolling upgrade, while the cluster is below
+ * {@link FeatureLevel#PRECONDITIONS}. There, commands carry their own expected versions, and the fingerprint (the hash
+ * by which a retry is recognized) covers the first mutation instead of the request. Proposals have the form that older
+ * nodes give them, so that a node of any version recognizes a retry.
  */
 final class MixedVersionWrites {
 

@@ -12,7 +12,7 @@ import io.spike.store.secret.SecretCommand;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Destroys all versions and deletes the metadata. Version numbers are not reused. */
+/** A write that destroys all versions of a secret and deletes its metadata. Version numbers are not reused. */
 record Removal() implements SecretWrite {
 
   @Override

@@ -167,7 +167,7 @@ public final class SecretNames {
     return call.principal().scope().map(Scope::root).orElse("");
   }
 
-  /** One walk over the paths after {@code wanted.after}. */
+  /** One walk over the paths after {@code query.after}. */
   private final class Scan {
 
     private final Call call;
@@ -295,8 +295,8 @@ public final class SecretNames {
   }
 
   /**
-   * The secret paths that continue {@code begun} with {@code segments}, with any slashes between them. Each step checks
-   * that some path has the prefix, so only existing branches are searched.
+   * The secret paths that continue {@code pathSoFar} with {@code segments}, with any slashes between them. Each step
+   * checks that some path has the prefix, so only existing branches are searched.
    */
   private Stream<String> spellings(LogState state, String begun, List<String> segments, boolean first) {
     return slashes(first ? 0 : 1).map(slashes -> begun + slashes + segments.getFirst())

@@ -4,7 +4,7 @@ import io.spike.api.Validation;
 import io.spike.store.tenant.TenantPath;
 import org.jspecify.annotations.Nullable;
 
-/** Validates secret paths: SPIKE's rules, then ours for tenants. */
+/** Validates secret paths: their general syntax, then the form of paths under {@code tenants/}. */
 public final class SecretPaths {
 
   private SecretPaths() {}

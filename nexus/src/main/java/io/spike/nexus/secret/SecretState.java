@@ -102,7 +102,7 @@ public record SecretState(@Nullable Secret stored, long metadataSequence, Metada
     return metadata.casRequired() || defaults.casRequired();
   }
 
-  /** How many versions the next write keeps; {@code standard} applies to a new secret without a setting. */
+  /** How many versions the next write keeps; {@code defaultMaxVersions} applies to a new secret without a setting. */
   public int maxVersions(int standard) {
     int configured = Math.max(metadata.maxVersions(), defaults.maxVersions());
     return configured != 0 ? configured : stored != null ? stored.maxVersions() : standard;

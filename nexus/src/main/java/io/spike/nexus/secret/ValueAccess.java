@@ -9,7 +9,10 @@ import io.spike.nexus.call.Call;
 import io.spike.nexus.call.Failure;
 import io.spike.store.log.LogState;
 
-/** What a secret's attributes require of a request, in addition to the permission for its operation. */
+/**
+ * Enforces a secret's own access restrictions, its workload binding and its validity period, in addition to the
+ * permission for the operation.
+ */
 final class ValueAccess {
 
   private ValueAccess() {}

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rules in which the two protocols differ. */
+/** The rules for choosing secret versions, in which the SPIKE API and Vault's KV version 2 API differ. */
 public enum VersionSelection {
 
   /**
@@ -158,7 +158,7 @@ public enum VersionSelection {
    */
   abstract long head(Secret stored, long removed);
 
-  /** Whether the protocol shows this version at all; {@code removed} as in {@link #head}. */
+  /** Whether the protocol shows this version at all; {@code removedUpTo} as in {@link #head}. */
   abstract boolean includes(long version, long removed);
 
   /** Whether a check-and-set value allows a write. */

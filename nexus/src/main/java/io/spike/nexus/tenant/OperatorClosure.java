@@ -14,8 +14,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Prevents operators from keeping access to a tenant that is closed to them. A tenant's own policies still apply there,
- * and an operator can write those through a template or an import.
+ * Prevents cluster operators (superusers) from keeping access to a tenant that has locked them out, or is "closed" to
+ * them. A tenant's own policies still apply there, and an operator can write those through a template or an import. The
+ * tenant's administrator is called its pilot.
  */
 public final class OperatorClosure {
 

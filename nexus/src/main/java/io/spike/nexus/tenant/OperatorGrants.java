@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Break-glass grants, which give operators access to a tenant that is closed to them. Each has a reason and an expiry,
- * and is a log entry. Thread-safe.
+ * Break-glass grants, which give cluster operators temporary access to a tenant that has locked them out. Each has a
+ * reason and an expiry, and is a log entry. Thread-safe.
  */
 public final class OperatorGrants implements Authorizer.TenantLookup {
 

@@ -10,7 +10,7 @@ import io.spike.store.audit.AuditEvent;
 import io.spike.store.audit.RetentionHead;
 import io.spike.store.proposal.Mutation;
 
-/** How long a tenant's access records and denials are retained. Thread-safe. */
+/** Reads and changes how long a tenant's audit records of allowed and denied requests are retained. Thread-safe. */
 public final class RecordRetention {
 
   private final EventStore store;

@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 
 /**
- * Scope usage counts in progress. A count may outlast its request, so later requests for the same scope share it.
- * Thread-safe.
+ * Counts the storage usage of scopes (folders with quotas) in the background. A count may outlast its request, so later
+ * requests for the same scope share it. Thread-safe.
  */
 final class RunningCounts implements AutoCloseable {
 

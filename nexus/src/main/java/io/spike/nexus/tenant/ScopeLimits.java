@@ -21,7 +21,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The limits and usage of scopes within tenants. Thread-safe. */
+/**
+ * Sets and lists the quotas and usage of scopes, which are folders within a tenant. A pilot is the administrator of a
+ * tenant or scope. Thread-safe.
+ */
 public final class ScopeLimits {
 
   /** The maximum scopes with limits per tenant; one response lists them all. */

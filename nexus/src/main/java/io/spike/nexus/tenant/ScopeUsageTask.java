@@ -22,9 +22,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Counts the existing usage of scopes when they first get limits. The request that sets the first limit counts
- * immediately; the leader finishes counts that were interrupted. Runs from construction to {@link #close()}.
- * Thread-safe.
+ * Counts the existing storage usage of scopes (folders within a tenant) when they first get limits. The request that
+ * sets the first limit counts immediately; the leader finishes counts that were interrupted. Runs from construction to
+ * {@link #close()}. Thread-safe.
  */
 public final class ScopeUsageTask implements AutoCloseable {
 

@@ -25,7 +25,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** The tenant lifecycle; each change is a log entry. Setting a state is idempotent. Thread-safe. */
+/**
+ * Creates, changes, suspends, seals and erases tenants; each change is a log entry. Setting a state is idempotent. A
+ * tenant's administrator is called its pilot. Thread-safe.
+ */
 public final class TenantLifecycle {
 
   private static final int SYSTEM = 0;

@@ -3,7 +3,10 @@ package io.spike.nexus.token;
 import io.spike.api.IssuerRole;
 import java.util.concurrent.TimeUnit;
 
-/** What a role, as it is now, allows the tokens that it issued earlier. Times and durations are nanoseconds. */
+/**
+ * The limits that a login role, as it is defined now, puts on the tokens that it issued earlier. Methods take and
+ * return nanoseconds.
+ */
 record RoleLimits(String tokenType, long ttlSeconds, long maxTtlSeconds) {
 
   /** For a token that is not from an issuer. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Token(SpiffeId id, String tenant, long issued, long until, long latest, boolean renewable, Type type,
     Credential.@Nullable Login login) {
 
-  /** The {@code latest} of a token that can be renewed indefinitely. */
+  /** The {@code maxExpiresAt} of a token that can be renewed indefinitely. */
   public static final long UNLIMITED = Long.MAX_VALUE;
 
   /** Added to the format number if there is a login, so that a node that knows no issuers rejects the token. */

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts log entries to changes. Recent entries are decrypted once for all watchers. Thread-safe. */
+/**
+ * Decrypts log entries into the change events that watches send, and caches recent ones so that each is decrypted once
+ * for all watchers. Thread-safe.
+ */
 final class OpenedChanges {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenedChanges.class);

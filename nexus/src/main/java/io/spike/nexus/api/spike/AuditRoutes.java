@@ -15,7 +15,10 @@ import io.spike.nexus.proof.LogProofs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for log entries, the signed tree head and proofs. Sealed nodes also serve them. */
+/**
+ * HTTP routes for reading event log entries, the log's signed Merkle tree head (checkpoint), and inclusion and
+ * consistency proofs. Sealed nodes also serve most of them.
+ */
 public final class AuditRoutes {
 
   private AuditRoutes() {}

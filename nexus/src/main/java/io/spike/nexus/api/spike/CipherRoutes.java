@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SPIKE's cipher routes in JSON mode, and the native key import route.
+ * HTTP routes for encryption as a service with JSON bodies, and for importing a decryption key.
  *
  * <p>A JSON body is buffered, so no setting raises its limit above {@link Limits#MAX_CIPHER_JSON_BYTES}.
  */

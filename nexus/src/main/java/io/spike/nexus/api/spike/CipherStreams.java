@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SPIKE's cipher in stream mode: binary bodies, with a version byte before the ciphertext. Callers are authorized
- * before their body is read.
+ * HTTP routes for encryption as a service with binary bodies, which have a version byte before the ciphertext. Callers
+ * are authorized before their body is read.
  */
 final class CipherStreams {
 

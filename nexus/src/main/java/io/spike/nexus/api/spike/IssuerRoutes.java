@@ -14,7 +14,7 @@ import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for managing trusted issuers. */
+/** HTTP routes for managing the external JWT and OIDC issuers that are trusted for login. */
 public final class IssuerRoutes {
 
   private IssuerRoutes() {}

@@ -14,7 +14,7 @@ import io.spike.store.tenant.TenantPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for managing mount aliases. */
+/** HTTP routes for managing mount aliases: additional Vault mount paths, each of which maps to a folder of secrets. */
 public final class MountAliasRoutes {
 
   private MountAliasRoutes() {}

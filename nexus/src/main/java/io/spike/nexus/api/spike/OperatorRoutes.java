@@ -28,7 +28,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** SPIKE's operator and Bootstrap routes, and the native seal, unseal and rotate routes. */
+/**
+ * HTTP routes for managing the root key: verifying it at bootstrap, exporting and submitting its Shamir recovery
+ * shards, sealing, unsealing and rotation.
+ */
 public final class OperatorRoutes {
 
   /** SPIKE's default for {@code SPIKE_NEXUS_CRYPTO_MAX_CIPHERTEXT_SIZE}. */

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for reports on the log. */
+/**
+ * HTTP routes for three audit reports: what changed between two times, why a request was denied, and what a policy
+ * change would do.
+ */
 public final class ReportRoutes {
 
   private final Reports reports;

@@ -11,7 +11,7 @@ import io.spike.store.log.LogPosition;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Builds responses in SPIKE's formats. */
+/** Builds the JSON, binary and error responses of the main (non-Vault) HTTP API. */
 final class Responses {
 
   private static final int OK = 200;

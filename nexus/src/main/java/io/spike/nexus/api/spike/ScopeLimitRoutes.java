@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for scope limits. */
+/** HTTP routes for the quotas of scopes, which are folders within a tenant. Requests call the folder {@code part}. */
 public final class ScopeLimitRoutes {
 
   private static final List<TenantLimit> LIMITS = Arrays.stream(TenantLimit.values())

@@ -37,7 +37,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** SPIKE's secret routes, plus destroy, import and reads with JSON types. */
+/**
+ * HTTP routes to put, get, list, delete and undelete secrets as the original Go SPIKE does, plus destroy, import and
+ * reads that keep JSON types.
+ */
 public final class SecretRoutes {
 
   private static final int MAX_VERSIONS_NAMED = 10_000;

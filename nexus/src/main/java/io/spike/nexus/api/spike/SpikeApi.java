@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SPIKE's API, response for response, plus native extensions in the same format. Order of checks: an unknown method is
- * 400; a node that is not ready returns 503 for every path, known or not; only then is the path looked up.
+ * Routes requests of the main HTTP API: the routes of the original Go SPIKE, response for response, plus this server's
+ * own ("native") routes in the same format. Order of checks: an unknown method is 400; a node that is not ready returns
+ * 503 for every path, known or not; only then is the path looked up.
  */
 public final class SpikeApi implements Api {
 

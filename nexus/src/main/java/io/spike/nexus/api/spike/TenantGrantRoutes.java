@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for break-glass access to closed tenants. */
+/** HTTP routes for break-glass grants: temporary superuser access to a tenant that has locked operators out. */
 public final class TenantGrantRoutes {
 
   private TenantGrantRoutes() {}

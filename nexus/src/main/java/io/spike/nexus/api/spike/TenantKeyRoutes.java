@@ -17,7 +17,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for tenant-held keys. */
+/**
+ * HTTP routes for tenant-held keys: keys that protect a tenant's data and whose Shamir shards only the tenant keeps.
+ */
 public final class TenantKeyRoutes {
 
   private static final int MAX_SHARDS = 255;

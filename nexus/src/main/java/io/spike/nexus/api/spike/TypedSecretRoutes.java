@@ -29,7 +29,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Native routes for secrets with their attributes. */
+/**
+ * HTTP routes that read, write and search secrets together with their attributes, such as type, labels and validity
+ * period.
+ */
 public final class TypedSecretRoutes {
 
   private final SecretService secrets;

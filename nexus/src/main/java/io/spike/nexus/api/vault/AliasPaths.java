@@ -8,7 +8,10 @@ import io.spike.store.metadata.MountTable;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Translates requests below a mount alias to the same requests below {@code secret/}. */
+/**
+ * Rewrites a request to a mount alias (another mount path that maps to a folder) as the same request to
+ * {@code secret/}.
+ */
 final class AliasPaths {
 
   private AliasPaths() {}

@@ -12,9 +12,10 @@ import io.spike.store.log.LogPosition;
 import java.util.Optional;
 
 /**
- * The log position that clients receive with each response and send back to read at least that state. Reads are always
- * current, so a later position came from another cluster, or from this one before it lost data. That yields 412, which
- * clients retry; never 404, on which some clients delete their copy.
+ * Implements Vault's {@code X-Vault-Index} header: the log position that clients receive with each response and send
+ * back to read at least that state. Reads are always current, so a later position came from another cluster, or from
+ * this one before it lost data. That yields 412, which clients retry; never 404, on which some clients delete their
+ * copy.
  */
 record Index(NodeState node) {
 
