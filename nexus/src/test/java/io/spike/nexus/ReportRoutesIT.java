@@ -23,6 +23,9 @@ class ReportRoutesIT {
   private static final String POLICIES = "/v1/acl/policy";
   private static final String WHY = "/v1/audit/why";
   private static final String DIFF = "/v1/audit/diff";
+  /** The leader appends these at any time after another test has erased a tenant of the shared cluster. */
+  private static final List<String> BACKGROUND_ERASURE = List.of("TenantKeysErased", "TenantPayloadsErased",
+      "TenantErasureCertified");
 
   /** Returns the position of the write. */
   private static String write(TestCluster cluster, String target, String body) throws Exception {
@@ -47,7 +50,7 @@ class ReportRoutesIT {
     assertThat(response.body()).doesNotContain("canary-reported");
     DiffAnswer read = ReportCodecs.DIFF_ANSWER.decode(response.body().getBytes(UTF_8));
     assertThat(read.next()).isZero();
-    return read.differences();
+    return read.differences().stream().filter(found -> !BACKGROUND_ERASURE.containsAll(found.kinds())).toList();
   }
 
   @Test
